@@ -153,6 +153,11 @@ public final class ConnectionOptions {
         return login;
     }
 
+    /** Returns whether {@code --cluster} was given. Ignores {@code RAFTCTL_CLUSTER}. */
+    public boolean hasCluster() {
+        return cluster != null;
+    }
+
     /** Returns the id of the required cluster, or null if any cluster is accepted. */
     public @Nullable UUID cluster() {
         return cluster != null ? cluster : variables.get("CLUSTER", OptionValues::cluster);

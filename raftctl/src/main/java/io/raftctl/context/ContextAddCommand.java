@@ -1,22 +1,16 @@
 package io.raftctl.context;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.raftctl.cli.ConnectionOptions;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ContextFile;
-import io.raftd.files.AtomicFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl context add}: saves the connection options of its command line under a name. */
 final class ContextAddCommand extends Verb implements Callable<Integer> {
@@ -49,15 +43,8 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
         }
         ContextFile file = globals().connection().contexts().file();
         Map<String, Object> settings = settings();
-        boolean unchanged = file.defines(name, settings);
+        boolean unchanged = !ContextEdit.apply(file, now -> added(now, settings));
         if (!unchanged) {
-            if (file.names().contains(name)) {
-                throw new Failure(
-                                ErrorCode.REFUSED,
-                                "the context " + name + " exists, with other settings")
-                        .withNext("choose another name, or edit " + file.path());
-            }
-            write(file.path(), file.withContext(name, settings));
             globals().invocation().changed();
         }
         globals()
@@ -75,11 +62,29 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
+    private @Nullable String added(ContextFile file, Map<String, Object> settings) {
+        if (file.defines(name, settings)) {
+            return null;
+        }
+        if (file.names().contains(name)) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "the context " + name + " exists, with other settings")
+                    .withNext("choose another name, or edit " + file.path());
+        }
+        return file.withContext(name, settings);
+    }
+
     private Map<String, Object> settings() {
         ConnectionOptions connection = globals().connection();
         if (!connection.hasEndpoints()) {
             throw Failure.usage("a context needs the addresses of its cluster")
                     .withNext("add --endpoints HOST:PORT,...");
+        }
+        if (connection.hasCluster()) {
+            throw Failure.usage("a context cannot hold --cluster")
+                    .withNext(
+                            "leave it out here, and give it to each command or set RAFTCTL_CLUSTER");
         }
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("endpoints", connection.endpoints());
@@ -89,17 +94,5 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
             settings.put("production", true);
         }
         return settings;
-    }
-
-    private static void write(Path file, String text) {
-        try {
-            Path directory = AtomicFile.directory(file);
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-            }
-        } catch (IOException e) {
-            throw OutputFiles.failed(file, e);
-        }
-        OutputFiles.write(OutputFiles.target(file, true), text.getBytes(UTF_8));
     }
 }

@@ -1,14 +1,12 @@
 package io.raftctl.context;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftd.text.ShellWord;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -40,11 +38,9 @@ final class ContextUseCommand extends Verb implements Callable<Integer> {
         }
         ContextFile file = globals().connection().contexts().file();
         ClusterContext context = file.get(name);
-        boolean unchanged = file.current().equals(name);
+        boolean unchanged = !ContextEdit.apply(
+                file, now -> now.current().equals(name) ? null : now.withCurrent(name));
         if (!unchanged) {
-            OutputFiles.write(
-                    OutputFiles.target(file.path(), true),
-                    file.withCurrent(name).getBytes(UTF_8));
             globals().invocation().changed();
         }
         String result = context == null

@@ -6,10 +6,12 @@ import com.google.gson.JsonElement;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.config.ContextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,26 @@ class ContextCommandTest {
                 production = true
                 """);
         assertThat(shown("endpoints", "eu.1")).isEqualTo("[b:2,c:3]");
+    }
+
+    @Test
+    void addRefusesAGuardThatItWouldDrop() throws IOException {
+        String before = Files.readString(file());
+        Cli.Result result = run("context add pinned -e b:2 --cluster " + new UUID(1, 1));
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("a context cannot hold --cluster");
+        assertThat(file()).hasContent(before);
+    }
+
+    @Test
+    void editKeepsWhatAnotherProcessHasWrittenMeanwhile() {
+        ContextFile stale = new ContextFile(file(), "~");
+        run("context add other -e b:2");
+
+        assertThat(ContextEdit.apply(stale, now -> now.withCurrent("test"))).isTrue();
+
+        assertThat(stale.reread().current()).isEqualTo("test");
+        assertThat(stale.reread().names()).contains("other");
     }
 
     @Test

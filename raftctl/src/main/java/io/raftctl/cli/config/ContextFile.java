@@ -121,6 +121,11 @@ public final class ContextFile {
         return path.resolveSibling(typed.startsWith("~/") ? home + typed.substring(1) : typed);
     }
 
+    /** Returns the file as it is now. */
+    public ContextFile reread() {
+        return new ContextFile(path, home);
+    }
+
     public Path path() {
         return path;
     }
