@@ -13,11 +13,16 @@ public final class TypedPath {
     private TypedPath() {}
 
     /**
-     * Returns the path. If the path has an unexpanded ~ or $VARIABLE, throws an
+     * Returns the path. If the path is empty or has an unexpanded ~ or $VARIABLE, throws an
      * InvalidInputException whose message mentions {@code program}. Such characters are allowed in
      * the name of a file or directory that exists.
      */
     public static Path parse(String text, String program) {
+        if (text.isEmpty()) {
+            // Java would take an unset variable of the shell for the current directory.
+            throw new InvalidInputException(
+                    "the path is empty", "name a file or a directory; the current one is .");
+        }
         Path path = Path.of(text);
         for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
             String name = String.valueOf(part.getFileName());

@@ -32,11 +32,7 @@ final class SnapshotArgument {
 
     /** Replaces a directory with the newest intact backup in it. */
     void resolveDirectory(Globals globals) {
-        if (path.toString().isEmpty()) {
-            // Java would take an unset variable of the shell for the current directory.
-            throw Failure.usage("the name of the backup is empty")
-                    .withNext("name a file, or . for the newest backup in this directory");
-        }
+
         if (!InputFile.isStream(path) && Files.isDirectory(path)) {
             path = SavedBackup.newestIn(path, globals);
             globals.say("The newest intact backup is " + path);

@@ -109,7 +109,8 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
         if (typed.contains("://") || new File(typed, "identity").exists()) {
             return false;
         }
-        return typed.contains("/")
+        return typed.isEmpty()
+                || typed.contains("/")
                 || new File(typed).isDirectory()
                         && !SavedBackup.files(Path.of(typed)).isEmpty();
     }

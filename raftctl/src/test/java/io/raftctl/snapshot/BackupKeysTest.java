@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the verbs that read a backup's keys find it, and what they do if it is damaged. */
 class BackupKeysTest {
@@ -118,12 +119,23 @@ class BackupKeysTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "snapshot save FILE --keep 1",
+                "snapshot list FILE",
+                "log show --data-dir FILE"
+            })
+    void unsetVariableIsNotTheCurrentDirectory(String command) {
+        assertFails(run(command, ""), 2, "the path is empty");
+    }
+
+    @ParameterizedTest
     @MethodSource("commands")
     void saysWhatIsWrongWithTheFile(String command) throws IOException {
         assertFails(run(command, dir + "/none"), 7, dir + "/none does not exist");
         assertFails(run(command, dir + "/other/below"), 1, "cannot read " + dir + "/other/below");
         assertFails(run(command, dir), 7, dir + " has no intact backup");
-        assertFails(run(command, ""), 2, "the name of the backup is empty");
+        assertFails(run(command, ""), 2, "the path is empty");
         Path export = file("export", run("kv export --snapshot OTHER", "").bytes());
         assertFails(run(command, export), 9, export + " looks like JSON");
         cli.with("RAFTCTL_STDIN_TTY", "1");
