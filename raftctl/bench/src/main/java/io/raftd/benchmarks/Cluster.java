@@ -143,8 +143,18 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Returns the resident memory of the largest node. */
     double mostMemoryMib() throws IOException {
-        return Programs.mostMemoryMib(Stream.of(nodes).map(Process::pid).toList());
+        return Programs.mostMemoryMib(pids(), "VmRSS");
+    }
+
+    /** The same without mapped files, such as etcd's database, which the kernel can take back. */
+    double mostAnonymousMemoryMib() throws IOException {
+        return Programs.mostMemoryMib(pids(), "RssAnon");
+    }
+
+    private List<Long> pids() {
+        return Stream.of(nodes).map(Process::pid).toList();
     }
 
     List<String> readCommand() {

@@ -47,6 +47,9 @@ final class Comparison {
         for (int round = 0; round < pace.rounds(); round++) {
             for (Subject subject : rotated(subjects, round)) {
                 try (Cluster cluster = new Cluster(subject, directory)) {
+                    measureIdle(subject.name(), cluster);
+                }
+                try (Cluster cluster = new Cluster(subject, directory)) {
                     measure(subject.name(), cluster, rotated(LOADS, round));
                 }
             }
@@ -61,13 +64,19 @@ final class Comparison {
         return order;
     }
 
-    private void measure(String name, Cluster cluster, List<Workload> loads) throws Exception {
+    /**
+     * This needs its own cluster. Before the loads, it would give some systems time to settle, and
+     * after them, a command would wait for the nodes' snapshots and compilers.
+     */
+    private void measureIdle(String name, Cluster cluster) throws IOException {
         others.add("Memory of an idle node (MiB)", name, cluster.mostMemoryMib());
-        // After the loads, a command would wait for the nodes' snapshots and compilers.
         List<String> read = cluster.readCommand();
         if (!read.isEmpty()) {
             others.add("One read from the command line (ms)", name, medianMs(read));
         }
+    }
+
+    private void measure(String name, Cluster cluster, List<Workload> loads) throws Exception {
         cluster.createKeys(Workload.W2);
         ClosedLoop.Rate cold = cluster.load(Workload.W2, RAMP, pace.measured());
         warmUp(cluster, pace.warmup());
@@ -80,6 +89,7 @@ final class Comparison {
         }
         add(COLD, name, cold);
         others.add("Memory after the loads (MiB)", name, cluster.mostMemoryMib());
+        others.add("The same without mapped files (MiB)", name, cluster.mostAnonymousMemoryMib());
         others.add("Failover after the leader is killed (ms)", name, cluster.failoverMs(FAILOVERS));
     }
 

@@ -46,12 +46,12 @@ final class Programs {
         return new ProcessBuilder(command);
     }
 
-    /** Returns the resident memory of the largest of these processes. */
-    static double mostMemoryMib(List<Long> pids) throws IOException {
+    /** Returns the highest value of a field of /proc/PID/status among these processes. */
+    static double mostMemoryMib(List<Long> pids, String field) throws IOException {
         long most = 0;
         for (long pid : pids) {
             for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-                if (line.startsWith("VmRSS:")) {
+                if (line.startsWith(field + ":")) {
                     most = Math.max(most, Long.parseLong(line.replaceAll("\\D", "")));
                 }
             }

@@ -1,14 +1,17 @@
 package io.raftd.benchmarks;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.FourLetterWordMain;
+import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /**
@@ -50,7 +53,30 @@ final class ZooKeeperEnsemble implements Subject {
 
     @Override
     public Client connect(int port) throws IOException {
-        return new Session(new ZooKeeper("127.0.0.1:" + port, 30_000, event -> {}));
+        HostProvider node = new OneNode(new InetSocketAddress("127.0.0.1", port));
+        return new Session(new ZooKeeper("127.0.0.1:" + port, 30_000, event -> {}, false, node));
+    }
+
+    /** ZooKeeper's own list would wait a second before it offers the same node again. */
+    private record OneNode(InetSocketAddress address) implements HostProvider {
+        @Override
+        public int size() {
+            return 1;
+        }
+
+        @Override
+        public InetSocketAddress next(long spinDelay) {
+            return address;
+        }
+
+        @Override
+        public void onConnected() {}
+
+        @Override
+        public boolean updateServerList(
+                Collection<InetSocketAddress> servers, InetSocketAddress current) {
+            return false;
+        }
     }
 
     private record Session(ZooKeeper zooKeeper) implements Client {
