@@ -83,8 +83,7 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
         }
         if (connection.hasCluster()) {
             throw Failure.usage("a context cannot hold --cluster")
-                    .withNext(
-                            "leave it out here, and give it to each command or set RAFTCTL_CLUSTER");
+                    .withNext("give it to each command instead, or set RAFTCTL_CLUSTER");
         }
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("endpoints", connection.endpoints());
