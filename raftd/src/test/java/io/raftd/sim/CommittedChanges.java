@@ -80,6 +80,13 @@ final class CommittedChanges {
         }
     }
 
+    /** Returns the number of changes from a revision on. */
+    long countFrom(long revision) {
+        return byRevision.tailMap(revision).values().stream()
+                .mapToLong(List::size)
+                .sum();
+    }
+
     /** Returns the keys at a revision of the history, or null if they are not known here. */
     @Nullable
     List<Item> keysAt(long revision) {

@@ -13,10 +13,13 @@ import java.util.Set;
 
 /**
  * Draws how the nodes of a run keep their history, and checks that none has a shorter one than the
- * cluster without a cause. The causes are a fault of a disk, and a transfer that was cut short.
- * Crashes and power losses are none.
+ * cluster without a cause. The causes are a fault of a disk, a transfer that was cut short, and
+ * more chunks than the heap can describe. Crashes and power losses are none.
  */
 final class SimHistory {
+    /** How many chunks of 80 bytes fit into half of the heap for old data. */
+    private static final long MOST_CHUNKS = ServiceBounds.STORE.leastSpare() / 2 / 80;
+
     private final Simulator world;
     private final CommittedChanges committed;
     private final HistoryPolicy policy;
@@ -68,6 +71,14 @@ final class SimHistory {
                 : usable;
     }
 
+    /** Lets a short window pass. Until then, the leader trims the changes that grow too old. */
+    void awaitLastTrim() {
+        if (policy.windowMs() < HistoryPolicy.DEFAULT.windowMs()) {
+            double slowest = 1 - world.plan().clocks().drift();
+            world.run((long) (policy.windowMs() * SimPlan.MILLISECOND / slowest));
+        }
+    }
+
     /** Allows nodes to lack the changes so far, and those of the entry that is being applied. */
     void excuse() {
         excused = committed.totals().revision() + 1;
@@ -89,6 +100,10 @@ final class SimHistory {
     }
 
     void check(StoreReader store) {
+        if (store.oldestRetained() > oldest()
+                && committed.countFrom(store.oldestRetained()) >= MOST_CHUNKS) {
+            excused = store.oldestRetained() - 1;
+        }
         Violation.unless(
                 !world.plan().coordination()
                         || !store.keepsHistory()

@@ -456,6 +456,7 @@ public final class Simulator {
                 20 * SimPlan.SECOND,
                 () -> clients.stream().allMatch(SimClient::isIdle));
         coordination.awaitEnd();
+        coordination.history().awaitLastTrim();
         agree();
         new IdleCheck(this).run();
         guarded(() -> workload.check(invariants));
