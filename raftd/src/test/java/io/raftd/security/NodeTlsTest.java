@@ -185,7 +185,11 @@ class NodeTlsTest {
 
     /** Returns files that trust the root, with a certificate that states a host and no role. */
     private TlsFiles belowRoot(String name) throws IOException {
-        TlsFiles files = files(stored("applications"), name, EXTERNAL, 1);
+        return belowRoot(name, EXTERNAL);
+    }
+
+    private TlsFiles belowRoot(String name, CertificateClaims claims) throws IOException {
+        TlsFiles files = files(stored("applications"), name, claims, 1);
         Files.writeString(
                 files.certificate(), Files.readString(files.ca()), StandardOpenOption.APPEND);
         Files.writeString(files.ca(), Pem.encode(stored("root").signer().chain()));
@@ -239,6 +243,9 @@ class NodeTlsTest {
         TlsFiles web = belowRoot("web");
         Connection earlier = dial(tls, web);
         assertThat(earlier.caller.isSuccess()).isTrue();
+        var monitor = new CertificateClaims(null, AccessRole.MONITOR, "", List.of("n1.example"));
+        Connection keepingItsRole = dial(tls, belowRoot("web", monitor));
+        assertThat(keepingItsRole.node.isOpen()).isTrue();
         tls.setPolicy(new AccessPolicy(
                 Map.of(
                         new CertificateRule("web"),
@@ -248,6 +255,7 @@ class NodeTlsTest {
                 List.of()));
         runTasks();
         assertThat(earlier.node.isOpen()).isFalse();
+        assertThat(keepingItsRole.node.isOpen()).isFalse();
         join(tls, belowRoot("n2"));
         assertThatThrownBy(() -> join(tls, web)).hasMessageContaining("has only the role");
         assertThat(dial(tls, web).caller.cause()).hasMessageContaining("has only the role");
