@@ -190,8 +190,11 @@ final class Troubles {
         }
     }
 
+    /** No node starts before all have moved, because it would not be told the new addresses. */
     void moveAway(List<SimNode> nodes) {
-        nodes.forEach(node -> restartAt(node, "127.0.0.1:" + nextPort++));
+        List<SimNode> ran = nodes.stream().filter(SimNode::isUp).toList();
+        nodes.forEach(node -> node.move("127.0.0.1:" + nextPort++));
+        ran.forEach(SimNode::startIfDown);
     }
 
     void rotate(List<SimNode> nodes) {
