@@ -103,9 +103,9 @@ final class LeaderLoss {
             aliveMs = Collections.max(contacts.values());
         } else if (end != null && !end.is(EventType.STARTED)) {
             times.add(afterLastContact(Objects.requireNonNullElse(pausedAt(), end.timeMs())));
-        } else if (end != null && !reports.isEmpty()) {
+        } else if (end != null && (!reports.isEmpty() || testimony.reportedQuorumBefore(end))) {
             // The leader crashed. A voter that it still heard from has noticed when.
-            List<String> silent = reports.get(reports.size() - 1).texts("silent");
+            List<String> silent = silentAt(Long.MAX_VALUE);
             contacts.entrySet().stream()
                     .filter(contact -> !silent.contains(contact.getKey()))
                     .map(Map.Entry::getValue)
@@ -233,9 +233,12 @@ final class LeaderLoss {
 
     /** Returns the voters that were already silent while the leader still had a quorum. */
     List<String> silentBefore() {
-        long untilMs = lastCommitMs();
+        return silentAt(lastCommitMs());
+    }
+
+    private List<String> silentAt(long timeMs) {
         return reports.stream()
-                .filter(report -> report.timeMs() <= untilMs)
+                .filter(report -> report.timeMs() <= timeMs)
                 .reduce((first, second) -> second)
                 .map(report -> report.texts("silent"))
                 .orElse(List.of());

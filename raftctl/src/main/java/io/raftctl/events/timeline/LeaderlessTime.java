@@ -52,7 +52,7 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
 
     /**
      * Returns the time between the last contact with a leader and the election. Only contacts of
-     * the winner and of the nodes that voted for it count.
+     * the winner and of the nodes that voted for it count, and only as of that vote.
      */
     private @Nullable Long silence(NodeEvent result) {
         NodeEvent campaign = term.ofLeader(EventType.VOTE_REQUESTED);
@@ -61,6 +61,7 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
                 : Math.max(0, electedMs - campaign.timeMs());
         Stream<NodeEvent> voters = term
                 .all(e -> (e.is(EventType.VOTE) || e.is(EventType.VOTE_REQUESTED))
+                        && e.says("candidate", Objects.requireNonNull(term.leader()))
                         && e.text("leader") != null
                         && result.texts("votes").contains(e.node()))
                 .stream();

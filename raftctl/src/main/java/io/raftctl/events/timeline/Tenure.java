@@ -71,8 +71,10 @@ final class Tenure {
                                     .allMatch(missedBy::contains);
         }
         Long leaderlessMs = next.cause() == Cause.QUORUM_LOST ? null : next.leaderlessMs();
+        // If no journal saw the election, it may have followed the loss at once.
+        boolean seen = !next.votes().isEmpty();
         return loss.isExact() && next.cause() != Cause.TRANSFER
-                || (loss.isCertain() || !missedBy.isEmpty())
+                || (loss.isCertain() && seen || !missedBy.isEmpty())
                         && (leaderlessMs == null || leaderlessMs >= Outage.SHORTEST_MS);
     }
 

@@ -95,6 +95,11 @@ final class Testimony {
         return events;
     }
 
+    boolean reportedQuorumBefore(NodeEvent e) {
+        Witness witness = witnesses.get(e.node());
+        return witness != null && witness.reportedQuorumBefore(e);
+    }
+
     boolean covers(String node, long timeMs) {
         Witness witness = witnesses.get(node);
         return witness != null && witness.covers(timeMs + ahead(node));

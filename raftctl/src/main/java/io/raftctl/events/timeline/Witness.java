@@ -32,6 +32,7 @@ final class Witness {
 
     private final List<NodeEvent> events;
     private final NavigableMap<Long, Long> followed = new TreeMap<>();
+    private final NavigableMap<Long, NodeEvent> starts = new TreeMap<>();
     private final Map<Kind, Long> open = new EnumMap<>(Kind.class);
     private final Map<Kind, NavigableMap<Long, Trouble>> troublesByEnd = new EnumMap<>(Kind.class);
     private long memberSinceMs = Long.MAX_VALUE;
@@ -47,6 +48,7 @@ final class Witness {
         Kind absence = Kind.DOWN;
         for (NodeEvent e : events) {
             if (e.is(EventType.STARTED)) {
+                starts.put(e.seq(), e);
                 List.copyOf(open.keySet()).forEach(kind -> close(kind, e));
                 if (previous.seq() < e.seq()) {
                     add(new Trouble(absence, previous.timeMs(), e.timeMs()));
@@ -139,6 +141,15 @@ final class Witness {
     /** Returns whether the stretch has events from before and from after this time. */
     boolean covers(long timeMs) {
         return memberSinceMs <= timeMs && timeMs <= last().timeMs();
+    }
+
+    /**
+     * Returns whether the process that ran before this event would record {@code quorum_changed} as
+     * a leader. The releases that do so also name their feature level when they start.
+     */
+    boolean reportedQuorumBefore(NodeEvent e) {
+        Map.Entry<Long, NodeEvent> start = starts.lowerEntry(e.seq());
+        return start != null && start.getValue().number("maxFeatureLevel") != null;
     }
 
     NodeEvent last() {

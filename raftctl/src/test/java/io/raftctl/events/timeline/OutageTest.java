@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the stories of outages. Without {@code quorum_changed}, a journal is like one of 1.0.0. */
@@ -232,6 +233,50 @@ class OutageTest {
                 .singleElement()
                 .asString()
                 .startsWith("unknown | n1 was down | n2 was down |");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 12 s", ", unknown"})
+    void leaderThatCrashedBeforeItsFirstReportIsDatedByItsVoter(
+            @Nullable Integer maxFeatureLevel, String length) {
+        JournalFixture cluster = new JournalFixture()
+                .event("n1", "started", 0, "maxFeatureLevel", maxFeatureLevel)
+                .firstTerm()
+                .pause(1000)
+                .silence("n3", 1, "n1", 1000)
+                .pause(11_000)
+                .event("n1", "started", 1, "maxFeatureLevel", 4)
+                .campaigns("n3", 2, false)
+                .vote("n1", "n3", 2, null)
+                .wins("n3", 2, 3, "n3", "n1");
+
+        assertThat(stories(cluster.all()))
+                .singleElement()
+                .asString()
+                .startsWith(length + " | n1 was down |");
+    }
+
+    @Test
+    void refusalOfALateRivalDoesNotHideTheOutage() {
+        journals.silence("n3", 1, "n1", 1000)
+                .pause(11_000)
+                .event("n2", "started", 1)
+                .campaigns("n2", 2, false)
+                .cast("n3", "n2", 2, null, "n1", 12_000, false)
+                .wins("n2", 2, 3, "n2", "n3")
+                .cast("n3", "n4", 2, "already_voted", "n2", 0, false);
+
+        assertThat(stories(journals.of("n2", "n3")))
+                .singleElement()
+                .asString()
+                .endsWith("| n2 was started; n2 was elected");
+    }
+
+    @Test
+    void electionThatNoJournalSawIsNoOutage() {
+        journals.pause(10_000).follows("n4", "n3", 2).pause(10_000).event("n1", "started", 1);
+
+        assertThat(stories(journals.of("n1", "n4"))).isEmpty();
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.protocol.wire.JournalEvent;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
@@ -104,6 +105,7 @@ public final class EventJournal implements Consumer<Event> {
         Snapshot snapshot = now.snapshots().newest();
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("version", version);
+        values.put("maxFeatureLevel", Configuration.NEWEST_LEVEL);
         values.put("disk", now.self().disk());
         values.put("cluster", now.cluster());
         values.put("state", now.state().word());
