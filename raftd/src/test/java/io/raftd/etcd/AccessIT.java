@@ -47,8 +47,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("gate")
 class AccessIT {
-    private static final Pattern DENIED =
-            Pattern.compile("permission denied|user name is empty|invalid auth token");
+    private static final Pattern DENIED = Pattern.compile(
+            "permission denied|user name is empty|invalid auth token|authentication failed");
+    private static final List<RpcMethod> METHODS = new EtcdMethods().list();
     private static final String ALL = "";
     private static final String OWN = "own/";
     private static final String NONE = "none/";
@@ -199,9 +200,17 @@ class AccessIT {
                 }
             }
             tryRoutes();
-            if (!route.equals("relay")) {
-                tryMethods();
+            if (route.equals("relay")) {
+                try (Tunnel tunnel = new Tunnel(requireNonNull(relay()).socket())) {
+                    tryMethods(tunnel.address());
+                }
+            } else {
+                tryMethods(address());
             }
+        }
+
+        private String address() {
+            return route.equals("leader") ? leader : follower;
         }
 
         private Hello.Builder hello(Hello.Purpose purpose) {
@@ -213,13 +222,15 @@ class AccessIT {
 
         /** Returns null if the relay refuses. */
         private @Nullable WireConnection connect() throws IOException {
-            WireConnection link = WireConnection.to(route.equals("leader") ? leader : follower)
-                    .secured(tls);
-            if (!route.equals("relay")) {
-                return link;
-            }
+            WireConnection link = route.equals("relay") ? relay() : WireConnection.to(address());
+            return link == null ? null : link.secured(tls);
+        }
+
+        /** Returns the follower's way to the leader, or null if it refuses. */
+        private @Nullable WireConnection relay() throws IOException {
+            WireConnection link = WireConnection.to(follower).secured(tls);
             if (link.greet(hello(Hello.Purpose.RELAY).setRelayTo(leader))) {
-                return link.secured(tls);
+                return link;
             }
             link.close();
             return null;
@@ -250,10 +261,10 @@ class AccessIT {
                     : List.of(OWN);
         }
 
-        private void tryMethods() throws Exception {
-            try (EtcdTestClient client = grpc(route.equals("leader") ? leader : follower, files)) {
+        private void tryMethods(String address) throws Exception {
+            try (EtcdTestClient client = grpc(address, files)) {
                 client.grpc().setMetadata("token", token);
-                for (RpcMethod method : methods()) {
+                for (RpcMethod method : METHODS) {
                     String name = AccessRules.name(method);
                     for (String key : keysFor(name)) {
                         expect(
@@ -282,7 +293,7 @@ class AccessIT {
                     link.request("GET", page, token, "");
                     expect(page, AccessRules.of(page), "", link.page().status() == 200);
                 }
-                for (RpcMethod method : methods()) {
+                for (RpcMethod method : METHODS) {
                     String name = AccessRules.name(method);
                     for (String path : method.jsonPaths()) {
                         for (String key : keysFor(name)) {
@@ -312,14 +323,6 @@ class AccessIT {
                         .formatted(kind.name, route, what, key, allowed ? "allowed" : "denied"));
             }
         }
-    }
-
-    /** Without Authenticate, whose refusals would slow the test down. Each login has used it. */
-    private static List<RpcMethod> methods() {
-        return new EtcdMethods()
-                .list().stream()
-                        .filter(method -> !method.path().endsWith("/Authenticate"))
-                        .toList();
     }
 
     private static String body(RpcMethod method, String key) {

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.TxnRequest;
@@ -144,6 +145,11 @@ final class AccessRules {
     static Message request(RpcMethod method, String key) {
         ByteString bytes = ByteString.copyFromUtf8(key);
         return switch (name(method)) {
+            case "Authenticate" ->
+                AuthenticateRequest.newBuilder()
+                        .setName("nil")
+                        .setPassword(AuthCalls.passwordOf("nil"))
+                        .build();
             case "Watch" ->
                 WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes))
