@@ -226,8 +226,6 @@ public final class AsyncClient implements Executor, Closeable {
     private void run() {
         try (engine) {
             while (!closed) {
-                // The callbacks of the first pass often make requests, which the second submits.
-                runDueTasks();
                 runDueTasks();
                 engine.turn(this::nextDue);
             }
