@@ -121,7 +121,7 @@ final class Daemon {
     private final DurationBuckets commits = new DurationBuckets();
     private final AccessControl access;
     private final PasswordLogins logins;
-    private final SlowDiskDetector slowDisk;
+    private final OperatorWarnings warnings;
     private final MonitoringPages pages;
     private final DiskWarnings diskWarnings;
     private final ClockRecorder clockRecorder;
@@ -140,8 +140,6 @@ final class Daemon {
     private final String mended;
 
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private @Nullable String lastHint;
-    private boolean wasSlow;
 
     /** The node's latest term, for use by other threads. */
     private volatile long term;
@@ -295,7 +293,8 @@ final class Daemon {
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(sockets, local, links, nodeLoop, admission(config), claim);
         pages = instruments.pages();
-        slowDisk = new SlowDiskDetector(instruments.fsyncs(), timeout);
+        warnings = new OperatorWarnings(
+                new SlowDiskDetector(instruments.fsyncs(), timeout), diskWarnings);
         this.version = version;
         notes = opened.notes();
     }
@@ -456,7 +455,7 @@ final class Daemon {
         tracer.tick();
         requests.activity().sample();
         archive.prune();
-        logWarnings();
+        warnings.observe(node, loop.ticker().nanoTime());
         clockRecorder.observe(loop.ticker().nanoTime(), System.currentTimeMillis());
         quorumRecorder.observe(node, loop.ticker().nanoTime());
     }
@@ -557,23 +556,6 @@ final class Daemon {
             fatal.accept(ExitException.removed(config));
         }
         shutdown.afterTurn();
-    }
-
-    /** Logs advice and disk warnings for the operator whenever they change. */
-    private void logWarnings() {
-        String hint = StatusReport.hint(status());
-        if (hint != null && !hint.equals(lastHint)) {
-            log.atWarn().addKeyValue("state", status().state()).log(hint);
-        }
-        lastHint = hint;
-        String slow = slowDisk.hint(loop.ticker().nanoTime());
-        if (slow != null && !wasSlow) {
-            log.warn(slow);
-        }
-        wasSlow = slow != null;
-        diskWarnings.observe(status().alarms().full(), node.snapshotProblem());
-        diskWarnings.observeDamage(status().snapshots().damage());
-        diskWarnings.observeStall(status().alarms().diskStalledMs());
     }
 
     /**
