@@ -1,14 +1,11 @@
 package io.raftd.kv;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
-import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
-import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
@@ -20,153 +17,23 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.KeyView;
-import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.CrashableFiles;
 import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a store whose history is in files with plain lists, through crashes and damage. */
-class HistoryFilesTest {
-    private final TestLog log = new TestLog();
-    private final Random random = new Random(1);
-    private final List<Entry> entries = new ArrayList<>();
-
-    /** The model: every change, and the keys at every revision. */
-    private final List<Change> changes = new ArrayList<>();
-
-    private final TreeMap<String, Item> keys = new TreeMap<>();
-    private final Map<Long, List<Item>> states = new HashMap<>(Map.of(1L, List.of()));
-    private long revision = 1;
-    private FiledStore node = new FiledStore(new CrashableFiles());
-
-    private CommandResult apply(Command command) {
-        entries.add(log.command(SessionStamp.NONE, command));
-        return node.apply(entries.get(entries.size() - 1));
-    }
-
-    private void start(boolean trimmed) {
-        entries.add(log.raise());
-        node.apply(entries.get(0));
-        if (trimmed) {
-            apply(new MvccCommand.TrimHistory(0));
-        }
-    }
-
-    /** Writes revisions of all sizes: to busy and quiet keys, and deletions of many. */
-    private void write(int revisions) {
-        for (int i = 0; i < revisions; i++) {
-            log.timeMs += 10;
-            String key = "k" + random.nextInt(random.nextBoolean() ? 3 : 200);
-            if (keys.containsKey(key) && random.nextInt(8) == 0) {
-                delete(key);
-            } else {
-                put(key, random.nextInt(random.nextInt(40) == 0 ? 9000 : 200));
-            }
-        }
-    }
-
-    private void put(String name, int length) {
-        byte[] key = TestLog.bytes(name);
-        byte[] value = new byte[length];
-        random.nextBytes(value);
-        Item old = keys.get(name);
-        revision++;
-        keys.put(
-                name,
-                new Item(
-                        key,
-                        value,
-                        old == null ? revision : old.createRevision(),
-                        revision,
-                        old == null ? 1 : old.version() + 1));
-        changes.add(new Change(key, revision, keys.get(name), old));
-        states.put(revision, List.copyOf(keys.values()));
-        apply(Transaction.of(
-                new TransactionOp.Put(key, value, TransactionOp.Expiry.NEVER, 0, false)));
-    }
-
-    private void delete(String prefix) {
-        Map<String, Item> gone = keys.subMap(prefix, prefix + "~");
-        revision++;
-        gone.values().forEach(old -> changes.add(new Change(old.key(), revision, null, old)));
-        gone.clear();
-        states.put(revision, List.copyOf(keys.values()));
-        apply(Transaction.of(
-                new TransactionOp.Delete(KeyRange.prefix(TestLog.bytes(prefix)), false)));
-    }
-
-    private static String text(@Nullable Item item) {
-        return item == null
-                ? "-"
-                : List.of(
-                                Arrays.hashCode(item.key()),
-                                Arrays.hashCode(item.value()),
-                                item.createRevision(),
-                                item.modRevision(),
-                                item.version())
-                        .toString();
-    }
-
-    private static String text(Change change) {
-        return change.revision() + text(change.previous()) + text(change.item());
-    }
-
-    /**
-     * Checks all that a store offers of its past, and returns the oldest revision of its changes.
-     */
-    private long verify(FiledStore filed) {
-        List<Change> found = filed.changes(0);
-        StoreReader reader = filed.store.reader();
-        assertThat(reader.revision()).isEqualTo(revision);
-        assertThat(found.stream().map(change -> text(change)).toList())
-                .isEqualTo(changes.stream()
-                        .filter(change -> change.revision() >= reader.oldestRetained())
-                        .map(change -> text(change))
-                        .toList());
-        for (long at = Math.max(1, reader.oldestViewable());
-                at <= revision;
-                at += 1 + (revision - at) / 3) {
-            try (KeyView view = reader.keys(at)) {
-                verify(filed, view);
-            }
-        }
-        return reader.oldestRetained();
-    }
-
-    private void verify(FiledStore filed, KeyView view) {
-        assertThat(filed.items(view).orElseThrow().stream()
-                        .map(item -> text(item))
-                        .toList())
-                .as("revision %d", view.revision())
-                .isEqualTo(requireNonNull(states.get(view.revision())).stream()
-                        .map(item -> text(item))
-                        .toList());
-    }
-
-    private FiledStore restart(CrashableFiles disk, byte[] snapshot) throws IOException {
-        FiledStore restarted = new FiledStore(disk).load(snapshot);
-        entries.stream().skip(restarted.store.appliedIndex()).forEach(restarted::apply);
-        assertThat(restarted.store.digest()).isEqualTo(node.store.digest());
-        return restarted;
-    }
-
+class HistoryFilesTest extends HistoryModel {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void historySurvivesPowerLosses(boolean trimmed) throws IOException {
@@ -247,148 +114,6 @@ class HistoryFilesTest {
             node = restart(node.disk.powerLost(), snapshot);
             assertThat(verify(node)).isEqualTo(skipped + 1);
             assertThat(node.warnings).isEmpty();
-        }
-    }
-
-    /** Writes a history that is long enough for an index, and returns its snapshot. */
-    private byte[] indexedSnapshot() throws IOException {
-        start(true);
-        write(2500);
-        byte[] snapshot = node.snapshot();
-        assertThat(node.disk.bytes(mark())).isNotEmpty();
-        return snapshot;
-    }
-
-    private String mark() throws IOException {
-        return node.disk.list("history").stream()
-                .filter(name -> name.endsWith(".mark"))
-                .map(name -> "history/" + name)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    @Test
-    void startWithAnIndexReadsNoChangeAndHasThemAll() throws IOException {
-        byte[] snapshot = indexedSnapshot();
-        for (int round = 0; round < 3; round++) {
-            CrashableFiles zeroed = node.disk.powerLost();
-            node.files().forEach(file -> zeroed.put(file, new byte[FiledStore.FILE]));
-            assertThat(new FiledStore(zeroed).load(snapshot).store.reader().oldestRetained())
-                    .isZero();
-
-            write(100);
-            node = restart(node.disk.powerLost(), snapshot);
-            write(100);
-            assertThat(verify(node)).isZero();
-            assertThat(node.store.reader().oldestViewable()).isLessThanOrEqualTo(1);
-            assertThat(node.warnings).isEmpty();
-            snapshot = node.snapshot();
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"FLIPPED", "CUT", "ZEROS", "MISPLACED"})
-    void damagedIndexCostsNoChange(Damage damage) throws IOException {
-        byte[] snapshot = indexedSnapshot();
-        damage(node.disk, mark(), damage);
-
-        assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"MISSING, false", "MISSING, true", "CUT, false", "CUT, true"})
-    void gapBehindAnIndexIsFoundByTheStart(Damage damage, boolean atTheEnd) throws IOException {
-        byte[] snapshot = indexedSnapshot();
-        int last = node.files().size() - 1;
-        damage(node.disk, node.files().get(atTheEnd ? last : last / 2), damage);
-
-        FiledStore restarted = restart(node.disk.killed(), snapshot);
-
-        long announced = restarted.store.reader().oldestRetained();
-        assertThat(verify(restarted)).isEqualTo(announced).isGreaterThan(revision / 4);
-        assertThat(restarted.warnings).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @EnumSource(Damage.class)
-    void damageBehindAnIndexIsFoundByTheFirstReader(Damage damage) throws IOException {
-        byte[] snapshot = indexedSnapshot();
-        damage(node.disk, node.files().get(node.files().size() / 2), damage);
-
-        FiledStore restarted = restart(node.disk.killed(), snapshot);
-
-        assertThat(verify(restarted)).isBetween(revision / 4, revision * 3 / 4);
-        assertThat(restarted.warnings)
-                .isNotEmpty()
-                .allMatch(text -> text.contains("no key is affected"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1000, 2500, 2600})
-    void indexOutlivesTheFilesThatWereTrimmed(int oldest) throws IOException {
-        byte[] snapshot = indexedSnapshot();
-        write(200);
-        apply(new MvccCommand.TrimHistory(oldest));
-        node.finishJobs();
-
-        FiledStore loaded = new FiledStore(node.disk.killed()).load(snapshot);
-        assertThat(loaded.store.reader().oldestRetained()).isBetween(oldest - 200L, (long) oldest);
-        FiledStore restarted = restart(node.disk.killed(), snapshot);
-        assertThat(verify(restarted)).isEqualTo(oldest);
-        assertThat(restarted.warnings).isEmpty();
-    }
-
-    @Test
-    void indexOfAnotherStoreIsNotBelieved() throws IOException {
-        HistoryFilesTest other = new HistoryFilesTest();
-        other.random.setSeed(2);
-        other.indexedSnapshot();
-        byte[] snapshot = indexedSnapshot();
-        node.disk.put(mark(), other.node.disk.bytes(other.mark()));
-
-        assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
-    }
-
-    @Test
-    void indexKeepsAsManyOldRevisionsInASmallerHeapAsAScan() throws IOException {
-        indexedSnapshot();
-        for (int i = 100; i < 300; i++) {
-            put("gone" + i, 1);
-            delete("gone" + i);
-        }
-        long lastDeletion = revision;
-        put("k1", 1);
-        byte[] snapshot = node.snapshot();
-        StoreHeap small = new StoreHeap(0, 4000, Long.MAX_VALUE);
-        CrashableFiles withoutIndex = node.disk.killed();
-        withoutIndex.put(mark(), new byte[0]);
-
-        FiledStore indexed = new FiledStore(node.disk.killed(), small).load(snapshot);
-        FiledStore scanned = new FiledStore(withoutIndex, small).load(snapshot);
-
-        assertThat(indexed.store.reader().oldestViewable())
-                .isEqualTo(scanned.store.reader().oldestViewable())
-                .isBetween(lastDeletion - 400, lastDeletion);
-        assertThat(verify(indexed)).isEqualTo(verify(scanned));
-    }
-
-    enum Damage {
-        FLIPPED,
-        MISSING,
-        CUT,
-        ZEROS,
-        MISPLACED
-    }
-
-    private void damage(CrashableFiles disk, String file, Damage damage) {
-        byte[] bytes = disk.bytes(file).clone();
-        bytes[bytes.length / 2] ^= 4;
-        switch (damage) {
-            case FLIPPED -> disk.put(file, bytes);
-            case MISSING -> disk.remove(file);
-            case CUT -> disk.put(file, Arrays.copyOf(bytes, bytes.length / 3));
-            case ZEROS -> disk.put(file, new byte[bytes.length]);
-            case MISPLACED -> disk.put(file, disk.bytes(node.files().get(0)).clone());
         }
     }
 
