@@ -161,7 +161,9 @@ class MonitoringIT {
     @Tag("monitoring")
     void followerIsNotReadyUntilItHasCaughtUp() {
         daemons.delayFsyncs(15_000, List.of("n3"));
-        cluster.writeMegabytes(20);
+        cluster.writeMegabytes(50);
+        awaitLiveUntil("503 the disk has stalled", "n3");
+        daemons.delayFsyncs(500, List.of("n3"));
         awaitLiveUntil("503 catching up: follower", "n3");
         daemons.delayFsyncs(0, List.of("n3"));
         awaitLiveUntil("200 ok", "n3");
