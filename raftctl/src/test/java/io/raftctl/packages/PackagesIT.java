@@ -60,7 +60,7 @@ class PackagesIT {
         Bash machine = network.boot(1);
         machine.run("""
                 apt-get install -y default-jre-headless
-                tar -xf /dist/raftd-*.tar.gz -C /opt
+                tar -xf /dist/raftd-*.[0-9].tar.gz -C /opt
                 cp -r /opt/raftd-* '/opt/any folder'
                 mount --bind -o ro /opt /opt
                 ln -s /opt/raftd-*/bin/* /usr/local/bin""");
