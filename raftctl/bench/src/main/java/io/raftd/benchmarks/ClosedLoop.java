@@ -32,10 +32,12 @@ final class ClosedLoop implements AutoCloseable {
         ThreadLocalRandom.current().nextBytes(value);
     }
 
+    /** Uses all clients as the load does, because that of JRaft queues at most 512 KiB. */
     void createKeys() {
         for (int from = 0; from < workload.keys(); from += workload.inFlight()) {
             IntStream.range(from, Math.min(workload.keys(), from + workload.inFlight()))
-                    .mapToObj(key -> clients.get(0).create(workload.key(key), value))
+                    .mapToObj(key ->
+                            clients.get(key % clients.size()).create(workload.key(key), value))
                     .toList()
                     .forEach(CompletableFuture::join);
         }

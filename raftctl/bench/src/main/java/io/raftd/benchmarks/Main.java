@@ -76,7 +76,7 @@ public final class Main implements Callable<Integer> {
             names = "--keys",
             split = ",",
             paramLabel = "N",
-            defaultValue = "1000000,10000000",
+            defaultValue = "10000000",
             description = "the numbers of keys")
     private List<Integer> keys;
 
