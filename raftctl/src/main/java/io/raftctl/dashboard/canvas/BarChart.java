@@ -2,7 +2,7 @@ package io.raftctl.dashboard.canvas;
 
 import java.util.List;
 import java.util.function.DoubleFunction;
-import java.util.stream.IntStream;
+import java.util.stream.DoubleStream;
 
 /**
  * A chart of bars over time, with a scale on the left and a time axis below. Where there is no
@@ -25,13 +25,13 @@ public record BarChart(
     public static final int SCALE_COLUMNS = 7;
 
     /** The leading digits of a scale's top. Half of each is a round number too. */
-    private static final int[] STEPS = {1, 2, 3, 4, 6, 8, 10};
+    private static final double[] STEPS = {1, 1.2, 1.6, 2, 3, 4, 6, 8, 10};
 
     /** Returns the smallest round number that is at least {@code max}, which must be positive. */
     public static double roundUp(double max) {
         double power = Math.pow(10, Math.floor(Math.log10(max)));
         return power
-                * IntStream.of(STEPS)
+                * DoubleStream.of(STEPS)
                         .filter(step -> step * power >= max)
                         .findFirst()
                         .orElse(10);
