@@ -60,10 +60,11 @@ class DocumentationTest {
 
     @Test
     void readmeFiguresComeFromThePerformancePage() throws IOException {
-        assertThat(figures(README, "## Speed"))
-                .hasSize(7)
-                .isSubsetOf(figures(
-                        Path.of("raftd/docs/performance.md"), "## Compared with other systems"));
+        Path page = Path.of("raftd/docs/performance.md");
+        List<List<String>> measured = new ArrayList<>(figures(page, "### Rates"));
+        measured.addAll(figures(page, "### Memory and time"));
+
+        assertThat(figures(README, "## Speed")).hasSize(8).isSubsetOf(measured);
     }
 
     private static List<List<String>> figures(Path page, String heading) throws IOException {
