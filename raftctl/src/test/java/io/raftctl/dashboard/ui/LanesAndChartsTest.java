@@ -74,7 +74,7 @@ class LanesAndChartsTest {
         assertThat(screen.text())
                 .containsPattern("Writes per second ─+ 1,480 ─")
                 .containsPattern("Write latency, p99 ─+ 4.1 ms ─")
-                .contains(" 2,000┤", " 1,000┤", "6ms┤", "3ms┤")
+                .contains(" 1,600┤", " 800┤", "6ms┤", "3ms┤")
                 .containsPattern("0└┈+─+▲┈+─+ ││");
     }
 
