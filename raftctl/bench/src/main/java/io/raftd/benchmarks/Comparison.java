@@ -22,7 +22,7 @@ final class Comparison {
     /** For how long a client library runs before the first round, so that it is compiled. */
     private static final Duration CLIENT_WARMUP = Duration.ofSeconds(12);
 
-    private static final String COLD = "Writes, 64 at a time, just after the start";
+    private static final String COLD = "Writes just after the start";
     private static final int FAILOVERS = 3;
     private static final int COMMANDS = 15;
 
