@@ -1,8 +1,6 @@
 package io.raftd.storage;
 
-import io.raftd.files.FileProblem;
 import io.raftd.node.port.Archive;
-import io.raftd.node.port.HistoryFiles;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
@@ -16,26 +14,20 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.Write;
 import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
-import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.FsyncMark;
-import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.log.LogUsage;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.storage.snapshot.SnapshotScan;
-import io.raftd.text.Advice;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,9 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements Storage {
     static final String ROOT = "";
-    static final String NO_CLUSTER = "names no cluster, although a snapshot exists";
     private static final long MARKS = 32 * FsyncMark.BYTES;
-    private static final String IDENTITY_TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
 
     private final FailStopFiles disk;
     private final SnapshotDirectory snapshots;
@@ -166,13 +156,14 @@ public final class DataDirectory implements Storage {
             @Nullable StateMachine reader) {
         FailStopFiles disk = new FailStopFiles(files);
         List<String> notes = new ArrayList<>();
-        Identity identity = identify(disk, node, uuids);
+        Identity identity = IdentityFile.identify(disk, node, uuids);
         IdentityFile identityFile = new IdentityFile(identity);
 
         DataDirectory directory =
                 new DataDirectory(files, disk, history, options, uuids, identityFile);
         UUID cluster = identity.cluster();
-        directory.removeUnfinishedSnapshots(notes);
+        DirectoryRecovery recovery = directory.recovery(notes);
+        recovery.removeUnfinishedSnapshots();
         Snapshot snapshot;
         StateMachine state = null;
         if (identity.rebuilding() && cluster != null) {
@@ -184,15 +175,15 @@ public final class DataDirectory implements Storage {
             state = newest == null ? null : newest.state();
         }
         if (snapshot == null) {
-            clearHistory(history, notes);
+            recovery.clearHistory(history);
         }
         LogSummary summary;
         if (cluster == null) {
-            directory.clear(snapshot, notes);
+            recovery.clearBootstrap(snapshot);
             summary = LogSummary.empty(0);
         } else {
             directory.snapshots.setCluster(cluster, snapshot);
-            summary = directory.recover(cluster, snapshot, notes);
+            summary = directory.adopt(recovery.recover(cluster, snapshot));
         }
         HardState hardState =
                 directory.hardState == null ? HardState.NONE : directory.hardState.state();
@@ -249,10 +240,10 @@ public final class DataDirectory implements Storage {
         identity.change(disk, Identity::withoutLog);
         LogReplacement.setAside(disk);
         // A history that cannot be cleared is only shorter, and the node reports that itself.
-        List<String> notes = new ArrayList<>();
-        clearHistory(history, notes);
+        DirectoryRecovery recovery = recovery(new ArrayList<>());
+        recovery.clearHistory(history);
         snapshots.setCluster(cluster, null);
-        LogSummary empty = recover(cluster, null, notes);
+        LogSummary empty = adopt(recovery.recover(cluster, null));
         return new RecoveredState(
                 new ReplicaId(identity.get().node(), identity.get().disk()),
                 cluster,
@@ -262,205 +253,20 @@ public final class DataDirectory implements Storage {
                 true);
     }
 
-    /** Without a snapshot, the log's entries write the whole history again. */
-    private static void clearHistory(HistoryDirectory history, List<String> notes) {
-        try {
-            history.rewind(HistoryFiles.NO_SNAPSHOT);
-        } catch (IOException e) {
-            notes.add(DirectoryLayout.HISTORY + ": cannot be cleared: " + FileProblem.reason(e));
-        }
+    private DirectoryRecovery recovery(List<String> notes) {
+        return new DirectoryRecovery(disk, identity, hint, options.segmentSize, uuids, notes);
+    }
+
+    private LogSummary adopt(DirectoryRecovery.Result recovered) {
+        hardState = recovered.hardState();
+        log = recovered.log();
+        measured(log.stats());
+        return recovered.summary();
     }
 
     /** Returns whether the directory holds no node data, so that a new node can use it. */
     public static boolean isEmpty(DataFiles files) {
-        return isEmpty(new FailStopFiles(files));
-    }
-
-    private static boolean isEmpty(FailStopFiles disk) {
-        List<String> names = disk.list(ROOT);
-        return !names.contains(Identity.FILE)
-                && !names.contains(HardStateFile.NAME)
-                && disk.list(DirectoryLayout.LOG).isEmpty()
-                && disk.list(DirectoryLayout.SNAPSHOTS).isEmpty();
-    }
-
-    private static Identity identify(FailStopFiles disk, String node, Supplier<UUID> uuids) {
-        List<String> names = disk.list(ROOT);
-        if (!names.contains(Identity.FILE)) {
-            if (!isEmpty(disk)) {
-                String reason = "missing, although a log, a hardstate or a snapshot exists";
-                throw Defect.damage(Identity.FILE, 0, reason).failure();
-            }
-            disk.createDirectory(DirectoryLayout.SNAPSHOTS);
-            Identity fresh = new Identity(node, uuids.get(), null);
-            replaceIdentity(disk, fresh);
-            return fresh;
-        }
-        Identity identity;
-        try {
-            identity = Identity.decode(disk.readAll(Identity.FILE, Identity.MAX_BYTES));
-        } catch (IllegalArgumentException e) {
-            throw Defect.damage(Identity.FILE, 0, String.valueOf(e.getMessage()))
-                    .failure();
-        }
-        if (!identity.node().equals(node)) {
-            throw new Defect(
-                            Defect.Kind.FOREIGN,
-                            Identity.FILE,
-                            0,
-                            "belongs to node " + identity.node() + ", not " + node)
-                    .failure();
-        }
-        if (identity.removed()) {
-            throw removed(identity);
-        }
-        disk.createDirectory(DirectoryLayout.SNAPSHOTS);
-        disk.fsync(Identity.FILE);
-        disk.fsyncDirectory(ROOT);
-        return identity;
-    }
-
-    private static StorageFailure removed(Identity identity) {
-        ReplicaId replica = new ReplicaId(identity.node(), identity.disk());
-        return new StorageFailure(
-                StorageFailure.Kind.REMOVED,
-                new Advice(
-                        replica + " was removed from cluster " + identity.cluster(), Defect.REJOIN),
-                null);
-    }
-
-    /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
-    public static void replaceIdentity(FailStopFiles disk, Identity next) {
-        disk.create(IDENTITY_TEMP);
-        disk.write(IDENTITY_TEMP, 0, ByteBuffer.wrap(next.encode()));
-        disk.fsync(IDENTITY_TEMP);
-        disk.rename(IDENTITY_TEMP, Identity.FILE);
-        disk.fsyncDirectory(ROOT);
-    }
-
-    /** Deletes the temporary files of snapshots that a crash interrupted. */
-    private void removeUnfinishedSnapshots(List<String> notes) {
-        List<String> files = SnapshotScan.leftovers(disk.list(DirectoryLayout.SNAPSHOTS));
-        for (String file : files) {
-            disk.delete(file);
-            notes.add(SnapshotScan.leftover(file) + "; removed");
-        }
-        disk.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
-    }
-
-    private LogSummary recover(UUID cluster, @Nullable Snapshot snapshot, List<String> notes) {
-        if (!disk.list(ROOT).contains(HardStateFile.NAME)) {
-            throw Defect.damage(HardStateFile.NAME, 0, "missing: term and vote are lost")
-                    .failure();
-        }
-        @Nullable SnapshotPoint point = snapshot == null ? null : snapshot.point();
-        if (identity.get().rebuilding()) {
-            notes.add("the log is being rebuilt from the other nodes;"
-                    + " this node does not vote until that is done");
-        }
-        @Nullable
-        LogRecovery recovery = identity.get().rebuilding()
-                ? LogReplacement.usable(disk, cluster, point, hint, notes)
-                : LogRecovery.read(disk, cluster, point, hint);
-        if (recovery == null) {
-            SegmentedLog.create(disk, cluster, null, options.segmentSize, uuids);
-            disk.fsyncDirectory(ROOT);
-            recovery = LogRecovery.read(disk, cluster, point, hint);
-        }
-        HardStateFile file = HardStateFile.open(disk, identity.get(), notes);
-        if (file.state().term() < recovery.lastTerm()) {
-            String reason = "term %d is older than term %d of the last log entry"
-                    .formatted(file.state().term(), recovery.lastTerm());
-            throw Defect.damage(HardStateFile.NAME, 0, reason).failure();
-        }
-        if (file.state().term() < hint.term()) {
-            String reason = "term %d is older than term %d of a committed entry"
-                    .formatted(file.state().term(), hint.term());
-            throw Defect.damage(HardStateFile.NAME, 0, reason).failure();
-        }
-        @Nullable String loss = identity.get().rebuilding() ? null : recovery.loss();
-        if (loss != null) {
-            rebuildAfter(loss, recovery, notes);
-        }
-        SegmentedLog recovered =
-                new SegmentedLog(disk, cluster, options.segmentSize, uuids, recovery.repair(notes));
-        LogSummary summary = recovery.summary();
-        @Nullable String obsolete = recovery.obsolete();
-        if (point != null && obsolete != null) {
-            notes.add(DirectoryLayout.LOG + ": " + obsolete
-                    + "; started a new log after the snapshot");
-            summary = finishReset(file, recovered, point);
-        }
-        recovered.idle();
-        hardState = file;
-        log = recovered;
-        measured(recovered.stats());
-        return summary;
-    }
-
-    /**
-     * Records durably that the log has lost acknowledged entries, so that this replica does not
-     * vote until it has caught up.
-     *
-     * @throws StorageFailure if the other voters cannot elect a leader on their own. Without a
-     *     leader, this replica could never catch up.
-     */
-    private void rebuildAfter(String loss, LogRecovery recovery, List<String> notes) {
-        ReplicaId self = new ReplicaId(identity.get().node(), identity.get().disk());
-        if (LogReplacement.alone(recovery.configuration(), self) != null) {
-            throw new StorageFailure(
-                    StorageFailure.Kind.CORRUPT,
-                    DirectoryLayout.LOG + ": " + loss + "; the others cannot elect a leader"
-                            + " without this node",
-                    "restore the newest copy of the log",
-                    "or, to accept the loss, delete the file " + CommitHint.FILE
-                            + " and start the node again");
-        }
-        identity.change(disk, Identity::withoutLog);
-        notes.add(DirectoryLayout.LOG + ": " + loss
-                + "; this node does not vote until it has caught up with the others");
-    }
-
-    /**
-     * Finishes resetting the log to a snapshot, after a crash that left the snapshot durable but
-     * the old log in place. The stored term may still be lower than the snapshot's term. If so, the
-     * node never voted in the snapshot's term, and this method stores that term without a vote.
-     */
-    private static LogSummary finishReset(
-            HardStateFile hardState, SegmentedLog log, SnapshotPoint point) {
-        if (hardState.state().term() < point.term()) {
-            hardState.write(new HardState(point.term(), null));
-        }
-        log.reset(point);
-        return new LogSummary(
-                point.index() + 1,
-                point.term(),
-                point.index(),
-                point.chain(),
-                point.clusterTimeMs(),
-                List.of(),
-                List.of());
-    }
-
-    /**
-     * Deletes the files of an interrupted bootstrap, which never wrote the cluster id to the
-     * identity file. The deletions need no fsync: if the files reappear after a power loss, the
-     * next start deletes them again. The next bootstrap makes the deletions durable.
-     */
-    private void clear(@Nullable Snapshot snapshot, List<String> notes) {
-        if (snapshot != null) {
-            throw Defect.damage(Identity.FILE, 0, NO_CLUSTER).failure();
-        }
-        hint.forget();
-        List<String> left = new ArrayList<>();
-        disk.list(DirectoryLayout.LOG).forEach(name -> left.add(DirectoryLayout.LOG + "/" + name));
-        if (disk.list(ROOT).contains(HardStateFile.NAME)) {
-            left.add(HardStateFile.NAME);
-        }
-        if (!left.isEmpty()) {
-            left.forEach(disk::delete);
-            notes.add("the bootstrap was interrupted; removed " + String.join(", ", left));
-        }
+        return IdentityFile.isNew(new FailStopFiles(files));
     }
 
     @Override

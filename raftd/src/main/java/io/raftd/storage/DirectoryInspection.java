@@ -59,7 +59,7 @@ public record DirectoryInspection(
         UUID cluster = identity == null ? null : identity.cluster();
         List<StoredSnapshot> snapshots = new SnapshotScan(disk, cluster).inspect(visitor);
         if (identity != null && cluster == null && !snapshots.isEmpty()) {
-            visitor.defect(Defect.damage(Identity.FILE, 0, DataDirectory.NO_CLUSTER));
+            visitor.defect(Defect.damage(Identity.FILE, 0, DirectoryRecovery.NO_CLUSTER));
         }
         LogScan.run(disk, logStart(cluster, snapshots), visitor);
         if (identity != null

@@ -1,8 +1,19 @@
 package io.raftd.storage;
 
-import io.raftd.storage.file.FailStopFiles;
-import io.raftd.storage.snapshot.FormatGuard;
+import static io.raftd.storage.DataDirectory.ROOT;
 
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.SegmentedLog;
+import io.raftd.storage.snapshot.FormatGuard;
+import io.raftd.text.Advice;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -12,10 +23,81 @@ import java.util.function.UnaryOperator;
  * passes its own {@link FailStopFiles}.
  */
 public final class IdentityFile implements FormatGuard {
+    private static final String TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
+
     private Identity identity;
 
     public IdentityFile(Identity stored) {
         identity = stored;
+    }
+
+    /** Returns whether the directory holds neither an identity nor data that needs one. */
+    static boolean isNew(FailStopFiles disk) {
+        List<String> names = disk.list(ROOT);
+        return !names.contains(Identity.FILE)
+                && !names.contains(HardStateFile.NAME)
+                && disk.list(DirectoryLayout.LOG).isEmpty()
+                && disk.list(DirectoryLayout.SNAPSHOTS).isEmpty();
+    }
+
+    /**
+     * Returns the durable identity of this node's directory. A new directory gets one.
+     *
+     * @throws StorageFailure if it is missing or damaged, or is that of another node or of a
+     *     removed replica
+     */
+    static Identity identify(FailStopFiles disk, String node, Supplier<UUID> uuids) {
+        List<String> names = disk.list(ROOT);
+        if (!names.contains(Identity.FILE)) {
+            if (!isNew(disk)) {
+                String reason = "missing, although a log, a hardstate or a snapshot exists";
+                throw Defect.damage(Identity.FILE, 0, reason).failure();
+            }
+            disk.createDirectory(DirectoryLayout.SNAPSHOTS);
+            Identity fresh = new Identity(node, uuids.get(), null);
+            replace(disk, fresh);
+            return fresh;
+        }
+        Identity identity;
+        try {
+            identity = Identity.decode(disk.readAll(Identity.FILE, Identity.MAX_BYTES));
+        } catch (IllegalArgumentException e) {
+            throw Defect.damage(Identity.FILE, 0, String.valueOf(e.getMessage()))
+                    .failure();
+        }
+        if (!identity.node().equals(node)) {
+            throw new Defect(
+                            Defect.Kind.FOREIGN,
+                            Identity.FILE,
+                            0,
+                            "belongs to node " + identity.node() + ", not " + node)
+                    .failure();
+        }
+        if (identity.removed()) {
+            throw removed(identity);
+        }
+        disk.createDirectory(DirectoryLayout.SNAPSHOTS);
+        disk.fsync(Identity.FILE);
+        disk.fsyncDirectory(ROOT);
+        return identity;
+    }
+
+    private static StorageFailure removed(Identity identity) {
+        ReplicaId replica = new ReplicaId(identity.node(), identity.disk());
+        return new StorageFailure(
+                StorageFailure.Kind.REMOVED,
+                new Advice(
+                        replica + " was removed from cluster " + identity.cluster(), Defect.REJOIN),
+                null);
+    }
+
+    /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
+    public static void replace(FailStopFiles disk, Identity next) {
+        disk.create(TEMP);
+        disk.write(TEMP, 0, ByteBuffer.wrap(next.encode()));
+        disk.fsync(TEMP);
+        disk.rename(TEMP, Identity.FILE);
+        disk.fsyncDirectory(ROOT);
     }
 
     synchronized Identity get() {
@@ -26,7 +108,7 @@ public final class IdentityFile implements FormatGuard {
     synchronized void change(FailStopFiles disk, UnaryOperator<Identity> change) {
         Identity next = change.apply(identity);
         if (!next.equals(identity)) {
-            DataDirectory.replaceIdentity(disk, next);
+            replace(disk, next);
             identity = next;
         }
     }

@@ -4,7 +4,8 @@
  *
  * <pre>
  *   DataDirectory             implements Storage
- *     |-- Identity            the node and cluster that own the directory
+ *     |-- DirectoryRecovery   cleans up after a crash, and checks the files against each other
+ *     |-- IdentityFile        the node and cluster that own the directory
  *     |-- HardStateFile       the term and vote
  *     |-- CommitHint          the last known commit index, for a faster start
  *     |-- SegmentedLog        appends, truncates and reads the log

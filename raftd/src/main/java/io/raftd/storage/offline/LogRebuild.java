@@ -8,6 +8,7 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.HardStateFile;
 import io.raftd.storage.Identity;
+import io.raftd.storage.IdentityFile;
 import io.raftd.storage.LogReplacement;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
@@ -182,7 +183,7 @@ public record LogRebuild(
         }
         FailStopFiles disk = new FailStopFiles(files);
         byte[] bytes = disk.readAll(Identity.FILE, Identity.MAX_BYTES);
-        DataDirectory.replaceIdentity(disk, Identity.decode(bytes).withoutLog());
+        IdentityFile.replace(disk, Identity.decode(bytes).withoutLog());
         for (String file : dropped) {
             LogReplacement.delete(disk, file);
         }

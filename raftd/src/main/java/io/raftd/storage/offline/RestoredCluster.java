@@ -95,7 +95,7 @@ public record RestoredCluster(
                 disk, cluster, point, DataDirectory.Options.DEFAULT.segmentSize(), uuids);
         HardStateFile.create(disk, identity).write(new HardState(from.term(), null));
         disk.fsyncDirectory("");
-        DataDirectory.replaceIdentity(disk, identity);
+        IdentityFile.replace(disk, identity);
         return written;
     }
 
