@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.raftd.etcd.AccessRules.Right;
 import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.wire.EmptyResponse;
 import io.raftd.etcd.wire.RolePermission;
@@ -283,6 +284,9 @@ class AccessIT {
                 stream.halfClose();
                 return new String(EtcdTestClient.next(stream).toByteArray(), ISO_8859_1);
             } catch (GrpcException e) {
+                assertThat(e.status().code())
+                        .as("%s at the %s: %s", method.path(), route, e)
+                        .isNotIn(RpcCode.UNAVAILABLE, RpcCode.DEADLINE_EXCEEDED);
                 return String.valueOf(e.getMessage());
             }
         }
