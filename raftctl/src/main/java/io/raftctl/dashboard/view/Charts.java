@@ -77,7 +77,10 @@ record Charts(DashboardState state, long refreshMs, Zoom zoom) {
                 Math.max(0, cells));
     }
 
-    /** Returns the top of a scale that fits all these series, which have the same unit. */
+    /**
+     * Returns the top of a scale that fits all these series, which have the same unit. It fits the
+     * samples, since the means in the bars vary with the chart's width and with each poll.
+     */
     double top(List<Series> all) {
         double max = 0;
         for (Series series : all) {
