@@ -104,9 +104,11 @@ class UndoIT {
 
             done.set(true);
             others.join();
-            assertThat(said)
-                    .contains("Brought back", "written since, and stay", "already as before");
             assertThat(scan(client)).containsExactlyInAnyOrderEntriesOf(expected);
+            // The second run also deletes a key, if the killed one brought it back too late.
+            assertThat(said)
+                    .containsPattern("(Brought back|Undid the changes of) [0-9,]+ keys")
+                    .contains("written since, and stay", "already as before");
         }
     }
 

@@ -39,6 +39,7 @@ class UndoRaceIT {
                 ClusterProbe probe = new ClusterProbe(globals, Duration.ofMinutes(1))) {
             client.put("k1", "old");
             client.put("k2", "old");
+            client.put("k3", "old");
             client.delete(Keys.prefix("k"));
             IndexRange mistake = lastWrite();
             Txn.Op late = new Undo(globals, probe, mistake, List.of(), KeyRange.prefix(new byte[0]))
@@ -58,8 +59,10 @@ class UndoRaceIT {
                             ByteString.EMPTY);
             assertThat(client.get("k1")).isPresent();
 
-            cluster.look("undo", mistake.toString(), "--yes");
+            String said = cluster.succeed("undo", mistake.toString(), "--yes").out();
 
+            assertThat(said).contains("Undid the changes of 2 keys");
+            assertThat(client.get("k3").orElseThrow().value()).hasToString("old");
             assertThat(client.get("k1")).isEmpty();
             assertThat(client.get("k2"))
                     .as("a client's own write of the old value")
