@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Holds the {@link Identity} of an open data directory and stores changes in the identity file.
- * That file says which node and cluster the directory belongs to. This class lets only one thread
- * at a time update the file. Both the log thread and the snapshot thread make updates. Each thread
- * passes its own {@link FailStopFiles}.
+ * Creates, reads and updates the file with a directory's {@link Identity}, which says which node
+ * and cluster the directory belongs to. An instance holds the identity of an open directory. Both
+ * the log thread and the snapshot thread update it, one at a time. Each thread passes its own
+ * {@link FailStopFiles}.
  */
 public final class IdentityFile implements FormatGuard {
     private static final String TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
