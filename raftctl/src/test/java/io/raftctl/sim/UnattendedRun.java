@@ -85,7 +85,7 @@ final class UnattendedRun {
 
     private void strike() {
         List<SimNode> victims = victims(1 + random.below(Math.min(2, (voters - 1) / 2)));
-        if (voters == founders && random.withProbability(0.1)) {
+        if (voters == founders && random.withProbability(0.1) && isAnySeedAMember()) {
             troubles.startEmpty(world.nodes().get(voters++));
         } else if (random.withProbability(0.15)) {
             moveAll();
@@ -103,6 +103,13 @@ final class UnattendedRun {
                 pause(random.exponential(random.pick(List.of(SECOND / 100, 8 * SECOND))));
             }
         }
+    }
+
+    /** Otherwise a new node cannot find the cluster, and no member knows of the new node. */
+    private boolean isAnySeedAMember() {
+        return world.nodes().subList(0, voters).stream()
+                .map(SimNode::address)
+                .anyMatch(world.seeds()::contains);
     }
 
     /** The nodes find each other at the addresses that they have swapped, or by their new seeds. */

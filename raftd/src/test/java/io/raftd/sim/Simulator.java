@@ -97,7 +97,8 @@ public final class Simulator {
         return updatesSeeds;
     }
 
-    List<String> seeds() {
+    /** Returns the addresses at which a node without data looks for the cluster. */
+    public List<String> seeds() {
         return bootstrap.stream()
                 .map(listed -> updatesSeeds ? node(listed.node()).address() : listed.address())
                 .toList();
