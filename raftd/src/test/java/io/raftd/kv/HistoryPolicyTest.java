@@ -163,4 +163,30 @@ class HistoryPolicyTest {
         assertThat(disk.used()).isBetween(MIB, 2 * MIB + MIB / 4);
         assertThat(isShort()).isTrue();
     }
+
+    @Test
+    void changesAboveTheLedgersLimitEndItAtLevelFour() {
+        upkeep();
+        write(3000, 1_100_000);
+        assertThat(totals().historyBytes()).isZero();
+        assertThat(isShort()).isTrue();
+
+        level = 4;
+        upkeep();
+        write(3000, 1_100_000);
+        assertThat(reachMs()).isEqualTo(3000);
+        assertThat(isShort()).isFalse();
+    }
+
+    @Test
+    void warningEndsOnceTheDiskHasRoom() {
+        level = 4;
+        disk.limit(8 * MIB);
+        write(MINUTE, 50_000);
+        assertThat(isShort()).isTrue();
+
+        disk.limit(1024 * MIB);
+        store.checkFiles();
+        assertThat(isShort()).isFalse();
+    }
 }

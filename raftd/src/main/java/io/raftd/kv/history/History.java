@@ -57,6 +57,9 @@ public final class History {
 
     private long squeezedMs = Long.MIN_VALUE;
 
+    /** The {@link #limit} when a change was last pushed out. */
+    private long squeezedLimit;
+
     /** The revision of the last {@link #compact}. Snapshots do not record it. */
     private long compacted;
 
@@ -198,9 +201,12 @@ public final class History {
         return log.timeOf(Math.max(oldest, oldestReadable()), nowMs);
     }
 
-    /** Returns the time of the newest change that a limit has pushed out, or Long.MIN_VALUE. */
+    /**
+     * Returns the time of the newest change that a limit has pushed out. Returns Long.MIN_VALUE if
+     * there is none, or if the room has since doubled, so that the shortage is over.
+     */
     long squeezedMs() {
-        return squeezedMs;
+        return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
     }
 
     public long digest() {
@@ -290,6 +296,7 @@ public final class History {
     private void squeezeBefore(long revision) {
         if (revision - 1 > untimedThrough && revision > oldestReadable()) {
             squeezedMs = log.timeOf(revision - 1, squeezedMs);
+            squeezedLimit = limit();
         }
         dropBefore(revision);
     }
@@ -399,6 +406,7 @@ public final class History {
         }
         if (excess > 0) {
             squeezedMs = Math.max(squeezedMs, log.chunks().get(excess - 1).lastTimeMs);
+            squeezedLimit = limit();
             drop(excess);
         }
     }

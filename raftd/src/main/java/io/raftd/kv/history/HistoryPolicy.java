@@ -31,8 +31,10 @@ public record HistoryPolicy(long windowMs) {
         if (ledger == null) {
             return trim(history, recent, least);
         }
-        // A small history does no harm in a snapshot, and is no reason to raise the level.
-        if (level >= Snapshot.SEPARATE_HISTORY_LEVEL && history.bytes() > least / 16) {
+        // A small history does no harm in a snapshot, and is no reason to raise the level. But it
+        // may be small only because a single revision exceeds its limit.
+        boolean outgrown = history.bytes() > least / 16 || nowMs < shortUntilMs(history);
+        if (level >= Snapshot.SEPARATE_HISTORY_LEVEL && outgrown) {
             return new MvccCommand.TrimHistory(history.oldest());
         }
         long most = maxStateBytes / 8 + Math.max(0, maxStateBytes - stateBytes) / 2;
