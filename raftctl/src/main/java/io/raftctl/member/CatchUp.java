@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.SnapshotWatch;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -65,12 +66,14 @@ final class CatchUp {
         bytesPerEntry = null;
         Deadline stall = globals.deadline(stallTimeout);
         Reached reached = new Reached(0, 0);
+        SnapshotWatch sender = new SnapshotWatch();
+        SnapshotWatch receiver = new SnapshotWatch();
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
                 ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
                 NodeView node = find(view, learner);
                 JoinStep step = JoinStep.of(view, node);
-                if (step == JoinStep.READY) {
+                if (step == JoinStep.READY && !SnapshotWatch.isLoading(node)) {
                     return;
                 }
                 if (step == JoinStep.SUPERSEDED) {
@@ -80,6 +83,12 @@ final class CatchUp {
                 }
                 Reached next = reached(node);
                 if (next.isBeyond(reached)) {
+                    sender.reset();
+                    receiver.reset();
+                }
+                if (next.isBeyond(reached)
+                        || receiver.hasAdvanced(node)
+                        || sender.hasAdvanced(view.leaderNode())) {
                     stall = globals.deadline(stallTimeout);
                 }
                 reached = next;
@@ -151,7 +160,10 @@ final class CatchUp {
     private void show(ProgressReporter bar, ClusterView view, @Nullable NodeView node, long now) {
         NodeView leader = view.leaderNode();
         NodeView.Progress progress = node == null ? null : node.progress();
-        if (node == null || progress == null || leader == null) {
+        if (node == null
+                || progress == null
+                || leader == null
+                || SnapshotWatch.show(node.status(), bar)) {
             return;
         }
         Transfer transfer = node.transfer();

@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.SnapshotWatch;
 import io.raftd.client.Outcome;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.ErrorCode;
@@ -16,18 +17,22 @@ import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
  * Lists, takes and reads the snapshots of a running node, retrying after transient errors.
  *
- * <p>Writing a snapshot can take a long time, and the node answers BUSY meanwhile. It does so with
- * a hung disk too, so only the bytes that it writes or sends count as progress.
+ * <p>Writing or verifying a snapshot can take a long time, and the node answers BUSY meanwhile. It
+ * does so with a hung disk too, so only the bytes that it works through or sends count as progress.
  */
 final class RemoteSnapshots {
     static final String ANOTHER_NODE = "save from another node with --node ID";
 
     private static final int PART_BYTES = 1 << 20;
+
+    /** How often a node that takes a snapshot is asked for its progress. */
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
 
     private static final Request.Builder STATUS =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance());
@@ -74,7 +79,8 @@ final class RemoteSnapshots {
                 return;
             }
             if (status.getAppliedIndex() != applied
-                    || status.getTransfer().getDoneBytes() != received) {
+                    || status.getTransfer().getDoneBytes() != received
+                    || status.hasTransfer() && hasWorked(status)) {
                 deadline.recordProgress();
             }
             applied = status.getAppliedIndex();
@@ -97,42 +103,61 @@ final class RemoteSnapshots {
     SnapshotInfo take(long minIndex, ProgressReporter progress) {
         Request.Builder take =
                 Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex));
-        Outcome outcome = ask(take, () -> {
-            watchWriting();
-            progress.show(0, 1, node + " is writing a snapshot");
-        });
-        deadline.recordProgress();
-        return outcome.response().getSnapshotTaken();
+        Duration patience = REPORT_INTERVAL;
+        while (true) {
+            Outcome outcome = attempt(take, deadline.left(patience));
+            if (outcome.ok()) {
+                deadline.recordProgress();
+                return outcome.response().getSnapshotTaken();
+            }
+            if (SnapshotWatch.show(watchWork(), progress)) {
+                patience = REPORT_INTERVAL;
+            } else {
+                // A node of 1.1.0 verifies its snapshot anew for each request, so that needs time.
+                patience = SnapshotTimeouts.NO_LIMIT;
+                progress.show(0, 1, node + " is writing a snapshot");
+            }
+            deadline.awaitRetry(failure(outcome));
+        }
+    }
+
+    /** Asks a busy node for its status, and records any progress. */
+    private Status watchWork() {
+        Status status = ask(STATUS).response().getStatus();
+        if (hasWorked(status)) {
+            deadline.recordProgress();
+        }
+        return status;
     }
 
     /** An older node does not count what it writes, but its free space changes. */
-    private void watchWriting() {
-        Status status = ask(STATUS).response().getStatus();
+    private boolean hasWorked(Status status) {
         long now = status.hasSnapshotWrittenBytes()
                 ? status.getSnapshotWrittenBytes()
                 : status.getAlarmsList().contains(AlarmCode.DISK_STALLED.word())
                         ? written
                         : status.getDiskFreeBytes();
-        if (now != written) {
-            deadline.recordProgress();
-        }
+        boolean changed = now != written;
         written = now;
+        return changed;
     }
 
     /**
      * Reads at least one byte of a snapshot, starting at {@code offset}. Fails with NOT_FOUND if
      * the node has deleted the snapshot.
      */
-    byte[] read(SnapshotInfo snapshot, long offset) {
+    byte[] read(SnapshotInfo snapshot, long offset, ProgressReporter progress) {
         // Restart the stall timeout. The caller may have spent a long time writing to a slow pipe,
         // and that time must not count as a stall of the node.
         deadline.recordProgress();
-        Outcome outcome = ask(Request.newBuilder()
-                .setSnapshotRead(SnapshotRead.newBuilder()
-                        .setIndex(snapshot.getIndex())
-                        .setTerm(snapshot.getTerm())
-                        .setOffset(offset)
-                        .setMaxBytes(PART_BYTES)));
+        Outcome outcome = ask(
+                Request.newBuilder()
+                        .setSnapshotRead(SnapshotRead.newBuilder()
+                                .setIndex(snapshot.getIndex())
+                                .setTerm(snapshot.getTerm())
+                                .setOffset(offset)
+                                .setMaxBytes(PART_BYTES)),
+                () -> SnapshotWatch.show(watchWork(), progress));
         byte[] bytes = outcome.body().toByteArray();
         SnapshotInfo read = outcome.response().getSnapshotRead();
         if (!read.equals(snapshot)
@@ -161,18 +186,26 @@ final class RemoteSnapshots {
     /** Sends a request, with retries. Runs {@code onBusy} after each BUSY answer. */
     private Outcome ask(Request.Builder request, Runnable onBusy) {
         while (true) {
-            Outcome outcome = probe.client().ask(node, request.build(), deadline.requestTimeout());
+            Outcome outcome = attempt(request, deadline.requestTimeout());
             if (outcome.ok()) {
                 return outcome;
             }
-            Failure failure = failure(outcome);
             if (outcome.code() == ErrorCode.BUSY) {
                 onBusy.run();
-            } else if (outcome.code() != ErrorCode.UNREACHABLE) {
-                throw failure;
             }
-            deadline.awaitRetry(failure);
+            deadline.awaitRetry(failure(outcome));
         }
+    }
+
+    /** Sends a request, and throws any failure that a retry cannot cure. */
+    private Outcome attempt(Request.Builder request, Duration timeout) {
+        Outcome outcome = probe.client().ask(node, request.build(), timeout);
+        if (outcome.ok()
+                || outcome.code() == ErrorCode.BUSY
+                || outcome.code() == ErrorCode.UNREACHABLE) {
+            return outcome;
+        }
+        throw failure(outcome);
     }
 
     /** Builds a failure that names the node and omits the endpoints that were not contacted. */

@@ -15,6 +15,7 @@ final class SnapshotDownload extends InputStream {
     private final RemoteSnapshots snapshots;
     private final SnapshotInfo snapshot;
     private final Consumer<byte[]> to;
+    private final ProgressReporter progress;
     private final TransferMeter meter;
     private byte[] part = {};
     private int at;
@@ -30,6 +31,7 @@ final class SnapshotDownload extends InputStream {
         this.snapshots = snapshots;
         this.snapshot = snapshot;
         this.to = to;
+        this.progress = progress;
         this.meter = new TransferMeter(progress, "Reading " + snapshots.name());
         meter.start(0);
     }
@@ -56,7 +58,7 @@ final class SnapshotDownload extends InputStream {
 
     private boolean hasMore() {
         if (at == part.length && done < snapshot.getBytes()) {
-            part = snapshots.read(snapshot, done);
+            part = snapshots.read(snapshot, done, progress);
             at = 0;
             to.accept(part);
             done += part.length;

@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.SnapshotWatch;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Transfer;
@@ -31,6 +32,8 @@ final class SnapshotInstall {
     private final ClusterProbe probe;
     private final NodeView member;
     private final TransferDeadline deadline;
+    private final SnapshotWatch sender = new SnapshotWatch();
+    private final SnapshotWatch receiver = new SnapshotWatch();
     private long reached = -1;
 
     /** What has become of the member's state. */
@@ -63,10 +66,12 @@ final class SnapshotInstall {
         globals.invocation().changed();
         try (ProgressReporter progress = globals.progress()) {
             TransferMeter meter = meter(progress);
-            while (!sent.getUnchanged() && !watch(meter, sent.getSnapshot().getIndex())) {
+            while (!sent.getUnchanged()
+                    && !watch(progress, meter, sent.getSnapshot().getIndex())) {
                 // A new leader sends its own newest snapshot.
                 sent = send(request());
             }
+            awaitLoad(progress);
         }
         return new Result(outcome(), sent.getSnapshot());
     }
@@ -79,12 +84,13 @@ final class SnapshotInstall {
             globals.invocation().changed();
             progress.show(0, 1, "the leader takes a snapshot");
             while (sent.getBarrier() > 0 && !sent.hasSnapshot()) {
-                watch(meter, sent.getBarrier());
+                watch(progress, meter, sent.getBarrier());
                 sent = send(request().setForce(true).setBarrier(sent.getBarrier()));
             }
             if (sent.getBarrier() == 0) {
                 throw oldLeader();
             }
+            awaitLoad(progress);
             return new Result(Outcome.INSTALLED, sent.getSnapshot());
         }
     }
@@ -116,20 +122,27 @@ final class SnapshotInstall {
     }
 
     /** Pauses, shows the progress, and returns whether the member has the entry at an index. */
-    private boolean watch(TransferMeter meter, long index) {
+    private boolean watch(ProgressReporter progress, TransferMeter meter, long index) {
         globals.pause(INTERVAL);
         ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT);
         NodeView now = view.member(member.name());
         Transfer transfer = now == null ? null : now.transfer();
         long match = now == null || now.progress() == null ? 0 : now.progress().matchIndex();
-        if (transfer != null) {
+        NodeView leader = view.leaderNode();
+        if (transfer == null) {
+            SnapshotWatch.show(leader == null ? null : leader.status(), progress);
+        } else if (!SnapshotWatch.show(now == null ? null : now.status(), progress)) {
             meter.show(transfer.doneBytes(), transfer.totalBytes());
         }
         long further = (transfer == null ? 0 : transfer.doneBytes()) + Math.min(match, index);
-        if (further > reached || isTaking(view.leaderNode(), index)) {
-            deadline.recordProgress();
-            reached = further;
+        if (further > reached || isTaking(leader, index)) {
+            sender.reset();
+            receiver.reset();
         }
+        if (further > reached || receiver.hasAdvanced(now) || sender.hasAdvanced(leader)) {
+            deadline.recordProgress();
+        }
+        reached = further;
         deadline.check(new Failure(
                 ErrorCode.WAIT_TIMED_OUT,
                 member.name()
@@ -139,16 +152,30 @@ final class SnapshotInstall {
         return match >= index;
     }
 
+    /** Waits until the member has loaded the new state, and so serves its clients again. */
+    private void awaitLoad(ProgressReporter progress) {
+        deadline.recordProgress();
+        for (NodeView now = poll(); now != null && SnapshotWatch.isLoading(now); now = poll()) {
+            SnapshotWatch.show(now.status(), progress);
+            if (receiver.hasAdvanced(now)) {
+                deadline.recordProgress();
+            }
+            deadline.awaitRetry(new Failure(
+                    ErrorCode.WAIT_TIMED_OUT, member.name() + " has not loaded the snapshot"));
+        }
+    }
+
+    private @Nullable NodeView poll() {
+        return probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).member(member.name());
+    }
+
     private static boolean isTaking(@Nullable NodeView leader, long index) {
         Status status = leader == null ? null : leader.status();
-        return status != null
-                && status.getSnapshotIndex() < index
-                && index <= status.getAppliedIndex()
-                && status.getDiskStalledMs() == 0;
+        return status != null && status.getSnapshotIndex() < index;
     }
 
     private Outcome outcome() {
-        NodeView now = probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).member(member.name());
+        NodeView now = poll();
         Status after = now == null ? null : now.status();
         Status before = member.status();
         if (before == null || after == null || !after.hasInstalledIndex()) {

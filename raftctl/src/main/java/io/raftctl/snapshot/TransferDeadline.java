@@ -57,7 +57,12 @@ final class TransferDeadline {
 
     /** Returns the timeout for the next request. It may slightly exceed the time left. */
     Duration requestTimeout() {
-        return overall.left(MIN_REQUEST, stall.left(MIN_REQUEST, MAX_REQUEST));
+        return left(MAX_REQUEST);
+    }
+
+    /** Like {@link #requestTimeout}, with another upper bound. */
+    Duration left(Duration most) {
+        return overall.left(MIN_REQUEST, stall.left(MIN_REQUEST, most));
     }
 
     /** Pauses before a retry, or fails like {@link #check} if no time is left. */

@@ -11,6 +11,7 @@ import io.raftctl.offline.SampleSnapshot;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,6 +119,22 @@ class SickNodeBackupTest {
                 (node, request, body) ->
                         takes.incrementAndGet() < 8 ? BUSY : snapshots.take(node, request, body));
         saved("~ --stall-timeout 500ms --node n2");
+    }
+
+    @Test
+    void aDownloadWaitsBehindOtherWorkOfTheNodeAndShowsIt() {
+        AtomicLong reads = new AtomicLong();
+        n2Reports(status -> status.setSnapshotWrittenBytes(reads.get())
+                .setSnapshotWork(SnapshotTransfer.newBuilder()
+                        .setKind("verifying")
+                        .setDoneBytes(reads.get() << 20)
+                        .setTotalBytes(20 << 20)));
+        cluster.on(
+                OpCase.SNAPSHOT_READ,
+                (node, request, body) ->
+                        reads.incrementAndGet() < 16 ? BUSY : snapshots.read(node, request, body));
+        assertThat(saved("~ --stall-timeout 500ms --node n2"))
+                .containsPattern("n2 is verifying a snapshot: \\d+ of 20 MiB");
     }
 
     @Test

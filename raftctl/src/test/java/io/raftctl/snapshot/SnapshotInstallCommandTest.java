@@ -13,9 +13,11 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotSent;
+import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +107,20 @@ class SnapshotInstallCommandTest {
         });
 
         assertThat(cluster.cli().run("snapshot", "install", "n3").out()).contains(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "0, 5"})
+    void waitsForTheLoadUnlessThatStops(long bytesPerPoll, int exit) {
+        AtomicLong loaded = new AtomicLong();
+        cluster.lag(cluster.node(3), 10);
+        reporting(status -> status.getNode().equals("n3") && loaded.addAndGet(bytesPerPoll) < 12
+                ? status.setSnapshotWrittenBytes(loaded.get())
+                        .setSnapshotWork(SnapshotTransfer.newBuilder().setKind("loading"))
+                : status);
+        Result result = cluster.cli().run("snapshot", "install", "n3", "--stall-timeout", "500ms");
+        assertThat(result.exit()).as(result.err()).isEqualTo(exit);
+        assertThat(result.err()).contains("n3 is loading a snapshot");
     }
 
     @Test

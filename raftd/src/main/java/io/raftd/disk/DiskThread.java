@@ -17,8 +17,11 @@ public final class DiskThread implements Executor {
     private final BlockingDeque<Runnable> jobs = new LinkedBlockingDeque<>();
     private final Consumer<Throwable> fatal;
 
-    /** The total run time of finished jobs, in ns. Only the disk thread writes this field. */
-    private volatile long busy;
+    /** The total run time of finished jobs, in ns. */
+    private long worked;
+
+    private boolean working;
+    private long begunAt;
 
     /**
      * Starts the thread. If a job throws, {@code fatal} gets the exception and no further job runs.
@@ -48,20 +51,24 @@ public final class DiskThread implements Executor {
         }
     }
 
-    /** Returns the total run time of finished jobs, in ns. Any thread may call this. */
-    public long busy() {
-        return busy;
+    /** Returns the run time of all jobs, including the running one, in ns. Any thread may ask. */
+    public synchronized long busy() {
+        return worked + (working ? System.nanoTime() - begunAt : 0);
+    }
+
+    private synchronized void setWorking(boolean now) {
+        worked = busy();
+        working = now;
+        begunAt = System.nanoTime();
     }
 
     private void run() {
         try {
-            long worked = 0;
             while (true) {
                 Runnable job = jobs.take();
-                long begin = System.nanoTime();
+                setWorking(true);
                 job.run();
-                worked += System.nanoTime() - begin;
-                busy = worked;
+                setWorking(false);
             }
         } catch (InterruptedException | RuntimeException | Error e) {
             fatal.accept(e);

@@ -1,16 +1,17 @@
 package io.raftd.disk;
 
 import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Throttles snapshot I/O so that it does not slow down writes to the Raft log.
@@ -19,8 +20,8 @@ import java.util.function.LongSupplier;
  * log's disk thread was busy while that MiB was written: it lasts {@value #WRITE_FACTOR} times as
  * long. The thread pauses in the same way between the chunks that it reads from a snapshot. For
  * reads the factor is only {@value #READ_FACTOR}, because a peer or client is waiting for the data.
- * If the log is idle, snapshots are written and sent at full speed. So is one for which entries
- * would have to wait.
+ * A pause ends as soon as the log is idle, so a light load costs a snapshot little time. One for
+ * which entries would have to wait is written at full speed.
  */
 public final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
@@ -29,6 +30,9 @@ public final class PacedSnapshots implements SnapshotStore {
 
     /** The longest pause, in ns. This limit keeps a pause from delaying a shutdown for long. */
     private static final long MAX_PAUSE = 500_000_000;
+
+    /** The time without work after which the log counts as idle, in ns. */
+    private static final long IDLE = 10_000_000;
 
     private final SnapshotStore snapshots;
     private final LongConsumer pause;
@@ -50,7 +54,17 @@ public final class PacedSnapshots implements SnapshotStore {
 
     @Override
     public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
-        return snapshots.write(point, out -> state.writeTo(new PacedOutput(out, state)));
+        return snapshots.write(point, new StateMachine.View() {
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                state.writeTo(new PacedOutput(out, state));
+            }
+
+            @Override
+            public long estimatedBytes() {
+                return state.estimatedBytes();
+            }
+        });
     }
 
     /** An output stream that pauses after each MiB. */
@@ -89,7 +103,15 @@ public final class PacedSnapshots implements SnapshotStore {
     }
 
     private void yieldToLog(int times, long since) {
-        pause.accept(Math.min(MAX_PAUSE, times * (busy.getAsLong() - since)));
+        long before = since;
+        long now = busy.getAsLong();
+        for (long left = Math.min(MAX_PAUSE, times * (now - since));
+                left > 0 && now > before;
+                left -= IDLE) {
+            pause.accept(Math.min(left, IDLE));
+            before = now;
+            now = busy.getAsLong();
+        }
     }
 
     /**
@@ -121,6 +143,11 @@ public final class PacedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public long historyBytes(Snapshot snapshot) throws IOException {
+        return snapshots.historyBytes(snapshot);
+    }
+
+    @Override
     public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException {
         return snapshots.readHistory(snapshot, back, maxBytes);
     }
@@ -143,5 +170,10 @@ public final class PacedSnapshots implements SnapshotStore {
     @Override
     public void retain(List<Snapshot> some) throws IOException {
         snapshots.retain(some);
+    }
+
+    @Override
+    public @Nullable SnapshotWork work() {
+        return snapshots.work();
     }
 }

@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotTake;
+import io.raftd.server.LocalRequests;
 
 /**
  * Serves one Snapshot call of etcd's API. It takes a snapshot on this node and streams the file to
@@ -46,15 +47,20 @@ final class SnapshotStream implements RpcListener {
         }
     }
 
-    private void take(long index) {
+    /** Repeats a request for as long as the node is busy with snapshots and the client waits. */
+    private void ask(Request request, LocalRequests.Receiver then) {
         EtcdCall patient = call.catching(error -> {
             if (error.isBusy() && call.rpc().isOpen()) {
-                take(index);
+                ask(request, then);
             } else {
                 call.fail(error);
             }
         });
-        patient.inspect(
+        patient.inspect(request, then);
+    }
+
+    private void take(long index) {
+        ask(
                 Request.newBuilder()
                         .setSnapshotTake(SnapshotTake.newBuilder().setEnough(index))
                         .build(),
@@ -72,9 +78,7 @@ final class SnapshotStream implements RpcListener {
                     .setTerm(snapshot.getTerm())
                     .setOffset(offset)
                     .setMaxBytes(CHUNK_BYTES);
-            call.inspect(
-                    Request.newBuilder().setSnapshotRead(read).build(),
-                    (response, body) -> send(body));
+            ask(Request.newBuilder().setSnapshotRead(read).build(), (response, body) -> send(body));
         }
     }
 

@@ -8,9 +8,11 @@ import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.history.HistorySnapshot;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.KeyTable;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.TreeCursor;
@@ -102,7 +104,15 @@ public final class StateCodec {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** The size of an item without its key and value, from version 3 on. */
+    private static final int ITEM_BYTES = Short.BYTES + Integer.BYTES + 4 * Long.BYTES;
+
     private StateCodec() {}
+
+    /** Returns the serialized size of a table's items. */
+    static long itemBytes(KeyTable table) {
+        return table.bytes() + table.size() * (ITEM_BYTES - Pair.OVERHEAD);
+    }
 
     /** Writes the store. Flushes the stream but does not close it. */
     static void write(StoreSnapshot store, OutputStream to) throws IOException {

@@ -59,6 +59,12 @@ final class StoreSnapshot implements StateMachine.View {
     }
 
     @Override
+    public long estimatedBytes() {
+        return StateCodec.itemBytes(keys.table())
+                + (staging == null ? 0 : StateCodec.itemBytes(staging.table()));
+    }
+
+    @Override
     public void writeTo(OutputStream out) throws IOException {
         StateCodec.write(this, out);
         if (history.isStarted() && !history.isSelfContained()) {

@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.names.MemberState;
 import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Pace;
 import io.raftd.raft.model.Configuration;
@@ -95,15 +96,17 @@ public record NodeStatus(
     /**
      * The newest stored snapshot, and the snapshot being received. Either may be null.
      *
+     * @param work the pass over a snapshot file that is in progress, or null
      * @param installed the index of the last snapshot that this process got from a leader, or 0
      * @param damage the text of the alarm for a damaged snapshot, or an empty string
      */
     public record Snapshots(
             @Nullable Snapshot newest,
             @Nullable SnapshotProgress incoming,
+            @Nullable SnapshotWork work,
             long installed,
             String damage) {
-        public static final Snapshots NONE = new Snapshots(null, null, 0, "");
+        public static final Snapshots NONE = new Snapshots(null, null, null, 0, "");
     }
 
     /**
@@ -165,10 +168,15 @@ public record NodeStatus(
      * The progress of a snapshot transfer.
      *
      * @param doneBytes the number of bytes that have arrived
+     * @param totalBytes the size of the file and its history, which only the sender knows in
+     *     advance
      * @param etaMs the estimated remaining time, or null if unknown
      */
     public record SnapshotProgress(
-            Snapshot snapshot, long doneBytes, @Nullable Long etaMs) {}
+            Snapshot snapshot,
+            long doneBytes,
+            long totalBytes,
+            @Nullable Long etaMs) {}
 
     /**
      * The heap usage and limits of the replicated state.

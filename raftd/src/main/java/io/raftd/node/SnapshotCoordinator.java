@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.files.FileProblem;
+import io.raftd.names.SnapshotStep;
 import io.raftd.node.port.Input.ReadSnapshot;
 import io.raftd.node.port.Input.TakeSnapshot;
 import io.raftd.node.port.Ports;
@@ -8,15 +9,16 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.SnapshotPart;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Worker;
+import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +54,12 @@ final class SnapshotCoordinator {
     private final SnapshotPins pins = new SnapshotPins();
     private final SnapshotDamage damage = new SnapshotDamage();
 
-    private List<TakeSnapshot> waiting = new ArrayList<>();
+    private final SnapshotWaiters waiting = new SnapshotWaiters();
     private int reads;
     private List<Snapshot> kept = List.of();
     private @Nullable View next;
     private boolean taking;
+    private boolean verifying;
 
     /** Whether a snapshot is due, and waits for the end of a partly applied entry. */
     private boolean postponed;
@@ -74,11 +77,8 @@ final class SnapshotCoordinator {
 
     private long installedIndex;
 
-    /**
-     * An immutable view of the state that will be written as a snapshot, and the requests that wait
-     * for that snapshot.
-     */
-    private record View(SnapshotPoint point, StateMachine.View state, List<TakeSnapshot> waiting) {}
+    /** An immutable view of the state that will be written as a snapshot. */
+    private record View(SnapshotPoint point, StateMachine.View state) {}
 
     SnapshotCoordinator(Ports ports, Raft raft, AppliedState machine, SnapshotPolicy policy) {
         this.ports = ports;
@@ -86,7 +86,7 @@ final class SnapshotCoordinator {
         this.machine = machine;
         this.policy = policy;
         worker = ports.worker(ports.background());
-        sender = new SnapshotSender(ports, raft, policy, damage);
+        sender = new SnapshotSender(ports, raft, damage);
         receiver = new SnapshotReceiver(ports, raft, this::install, why -> problem = why);
     }
 
@@ -114,12 +114,26 @@ final class SnapshotCoordinator {
         return new NodeStatus.Snapshots(
                 raft.snapshot(),
                 incoming == null || incoming.snapshot().index() <= raft.commit() ? null : incoming,
+                work(),
                 installedIndex,
                 damage.alarm(turnAt));
     }
 
+    /** A load counts from the moment at which the old state is dropped. */
+    private @Nullable SnapshotWork work() {
+        SnapshotWork work = ports.snapshots().work();
+        Snapshot newest = raft.snapshot();
+        return work == null && newest != null && machine.isLoading()
+                ? new SnapshotWork(SnapshotStep.LOADING, 0, newest.bytes())
+                : work;
+    }
+
+    /** Returns the progress of the transfer to a peer, or null if there is none. */
+    NodeStatus.@Nullable SnapshotProgress progress(PeerView peer) {
+        return sender.progress(peer);
+    }
+
     void applied(Entry e) {
-        sender.applied(e);
         entries++;
         bytes += e.length();
         if (postponed) {
@@ -129,7 +143,7 @@ final class SnapshotCoordinator {
 
     /** Queues a request for a snapshot. The newest snapshot is reused if it is still up to date. */
     void take(TakeSnapshot request) {
-        waiting.add(request);
+        waiting.add(request, turnAt);
     }
 
     /** Reads part of a snapshot for a client. */
@@ -142,6 +156,8 @@ final class SnapshotCoordinator {
                     + ", the end of " + snapshot;
             refuse(request.reply(), Reason.INVALID, message);
         } else if (reads >= MAX_READS) {
+            // The reads may wait for a new snapshot, which would then replace this one.
+            pins.pin(snapshot, now);
             refuse(request.reply(), Reason.BUSY, reads + " snapshot reads are already in progress");
         } else {
             pins.pin(snapshot, now);
@@ -186,7 +202,7 @@ final class SnapshotCoordinator {
     void execute(Ready ready, long now) {
         turnAt = now;
         sender.resume();
-        ready.chunkReads().forEach(wanted -> sender.read(wanted, now));
+        ready.chunkReads().forEach(sender::read);
         if (ready.chunk() != null && machine.isLoading()) {
             // The load rearranges the history's files. The leader sends the chunk again.
             raft.staged(-1);
@@ -204,8 +220,8 @@ final class SnapshotCoordinator {
                     done -> {},
                     failure -> kept = List.of());
         }
-        settle();
         captureIfDue();
+        verifyIfWanted();
         if (next != null && next.point.index() <= raft.durableIndex() && next.state.isReady()) {
             write(next);
             next = null;
@@ -218,7 +234,7 @@ final class SnapshotCoordinator {
         boolean wanted = !taking
                 && next == null
                 && !machine.isLoading()
-                && (due || !waiting.isEmpty() || isOwed(newest));
+                && (due || waiting.anyNeedsMoreThan(storedIndex()) || isOwed(newest));
         postponed = wanted && machine.isWithinEntry();
         if (wanted && !postponed) {
             next = view();
@@ -249,58 +265,55 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** Answers the waiting requests for which the newest snapshot is recent enough. */
-    private void settle() {
+    /** Returns the index of the newest snapshot, or -1 if there is none or it is damaged. */
+    private long storedIndex() {
         Snapshot newest = raft.snapshot();
-        if (newest != null && !waiting.isEmpty() && !damage.covers(newest)) {
-            reuse(
-                    newest,
-                    waiting.stream().filter(r -> r.enough() <= newest.index()).toList());
-            waiting.removeIf(request -> request.enough() <= newest.index());
-        }
+        return newest == null || damage.covers(newest) ? -1 : newest.index();
     }
 
-    /** Answers requests with a stored snapshot if that is intact. Otherwise they wait again. */
-    private void reuse(Snapshot stored, List<TakeSnapshot> requests) {
-        if (requests.isEmpty()) {
+    /**
+     * Verifies the stored snapshot once for all who accept it, unless a new one is being written.
+     * If it is damaged, they wait for its replacement.
+     */
+    private void verifyIfWanted() {
+        Snapshot stored = raft.snapshot();
+        if (stored == null || verifying || taking || !waiting.anyAccepts(storedIndex())) {
             return;
         }
+        verifying = true;
         worker.run(
                 () -> {
                     ports.snapshots().verify(stored);
                     return stored;
                 },
-                intact -> requests.forEach(request -> request.reply().done(intact)),
+                intact -> {
+                    verifying = false;
+                    waiting.done(intact, turnAt);
+                },
                 failure -> {
+                    verifying = false;
                     sender.failed(stored, failure);
-                    waiting.addAll(requests);
                 });
     }
 
-    /**
-     * Captures the state for a new snapshot. If nothing new has been applied, answers the waiting
-     * requests and returns null.
-     */
+    /** Captures the state for a new snapshot. Returns null if there is nothing new to write. */
     private @Nullable View view() {
-        List<TakeSnapshot> requests = waiting;
-        waiting = new ArrayList<>();
+        waiting.settleFor(machine.applied());
         Entry last = machine.last();
         Snapshot newest = raft.snapshot();
         if (newest != null && (last == null || newest.index() == last.index())) {
-            if (damage.covers(newest)) {
-                return new View(newest.point(), machine.state().view(), requests);
-            }
-            reuse(newest, requests);
-            return null;
+            return damage.covers(newest)
+                    ? new View(newest.point(), machine.state().view())
+                    : null;
         }
         if (last == null) {
-            String message = "nothing has been applied since the node started";
-            requests.forEach(request -> refuse(request.reply(), Reason.FAILED, message));
+            waiting.failed(
+                    storedIndex(), "nothing has been applied since the node started", turnAt);
             return null;
         }
         entries = 0;
         bytes = 0;
-        return new View(raft.pointAt(last), machine.state().view(), requests);
+        return new View(raft.pointAt(last), machine.state().view());
     }
 
     private void write(View view) {
@@ -317,15 +330,14 @@ final class SnapshotCoordinator {
                     long keptBytes = policy.keptBytes(taken.bytes());
                     raft.snapshotTaken(
                             taken, ports.storage().indexBefore(taken.index(), keptBytes));
-                    view.waiting.forEach(request -> request.reply().done(taken));
+                    waiting.done(taken, turnAt);
                 },
                 failure -> {
                     taking = false;
                     view.state.close();
                     problem = "cannot take a snapshot: " + FileProblem.reason(failure);
                     failedAt = turnAt;
-                    view.waiting.forEach(request ->
-                            refuse(request.reply(), Reason.FAILED, String.valueOf(problem)));
+                    waiting.failed(storedIndex(), problem, turnAt);
                 });
     }
 
@@ -340,7 +352,6 @@ final class SnapshotCoordinator {
         entries = 0;
         bytes = 0;
         if (next != null) {
-            waiting.addAll(next.waiting);
             next.state.close();
             next = null;
         }

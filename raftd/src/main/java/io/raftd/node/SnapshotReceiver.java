@@ -47,8 +47,9 @@ final class SnapshotReceiver {
             double msPerByte = (now - since) / 1e6 / (bytes - before);
             return new NodeStatus.SnapshotProgress(
                     snapshot,
-                    snapshot.bytes() - left,
-                    bytes > before ? (Long) (long) (left * msPerByte) : null);
+                    bytes,
+                    bytes + left,
+                    bytes > before && left > 0 ? (Long) (long) (left * msPerByte) : null);
         }
     }
 

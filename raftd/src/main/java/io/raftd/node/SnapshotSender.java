@@ -4,34 +4,26 @@ import io.raftd.files.FileProblem;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.Worker;
+import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
-import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the chunks that the leader sends to its peers: those of a snapshot's file, and then its
- * history, newest first. The history must not keep a peer from catching up, so it ends early if it
- * takes long, or if the log grows so much meanwhile that the snapshot could become obsolete.
+ * Reads the chunks that the leader sends to its peers: those of a snapshot's file, and then the
+ * tail of its history, newest first.
  */
 final class SnapshotSender {
-    /** For how long a peer is sent history, in ns. */
-    static final long HISTORY_TIME = 30_000_000_000L;
-
-    /** The history ends once this part of the entries between two snapshots has been applied. */
-    private static final int PARTS = 4;
-
     private final SnapshotStore snapshots;
     private final Worker worker;
     private final Raft raft;
-    private final SnapshotPolicy policy;
     private final SnapshotDamage damage;
 
     /** The reads that wait until a damaged snapshot is replaced. */
@@ -40,41 +32,46 @@ final class SnapshotSender {
     /** For each peer, the snapshot from which it last got a chunk. */
     private final Map<ReplicaId, Snapshot> sent = new HashMap<>();
 
-    private final Map<ReplicaId, Moment> historyBegun = new HashMap<>();
-    private long entries;
-    private long bytes;
+    /** For each peer, the size of the history that follows that snapshot. */
+    private final Map<ReplicaId, Long> historyBytes = new HashMap<>();
 
-    private record Moment(long time, long entries, long bytes) {}
-
-    SnapshotSender(Ports ports, Raft raft, SnapshotPolicy policy, SnapshotDamage damage) {
+    SnapshotSender(Ports ports, Raft raft, SnapshotDamage damage) {
         this.damage = damage;
         snapshots = ports.snapshots();
         worker = ports.worker(ports.background());
         this.raft = raft;
-        this.policy = policy;
     }
 
-    void applied(Entry e) {
-        entries++;
-        bytes += e.length();
+    /** Returns the progress of the transfer to a peer, or null if there is none. */
+    NodeStatus.@Nullable SnapshotProgress progress(PeerView peer) {
+        Snapshot snapshot = peer.installing();
+        if (snapshot == null) {
+            return null;
+        }
+        long total = snapshot.bytes() + historyBytes.getOrDefault(peer.replica(), 0L);
+        return new NodeStatus.SnapshotProgress(
+                snapshot, Math.min(total, peer.installedBytes()), total, null);
     }
 
     /**
      * Reads a chunk. A peer that asks for offset 0 again may have found the snapshot corrupt. In
      * that case the local copy is verified first, so that a corrupt file is not resent forever.
      */
-    void read(Ready.ChunkRead wanted, long now) {
+    void read(Ready.ChunkRead wanted) {
         Snapshot snapshot = wanted.snapshot();
         if (damage.covers(snapshot)) {
             postponed.add(wanted);
             return;
         }
         boolean same = snapshot.equals(sent.put(wanted.peer(), snapshot));
-        if (!same || wanted.offset() < snapshot.bytes()) {
-            historyBegun.remove(wanted.peer());
+        if (!same && snapshot.isFollowedByHistory()) {
+            worker.run(
+                    () -> snapshots.historyBytes(snapshot),
+                    bytes -> historyBytes.put(wanted.peer(), bytes),
+                    unreadable -> historyBytes.remove(wanted.peer()));
         }
         if (wanted.offset() >= snapshot.bytes()) {
-            readHistory(wanted, now);
+            readHistory(wanted);
             return;
         }
         boolean again = same && wanted.offset() == 0;
@@ -108,20 +105,11 @@ final class SnapshotSender {
     }
 
     /** A history that cannot be read ends there, and the snapshot is as good without it. */
-    private void readHistory(Ready.ChunkRead wanted, long now) {
+    private void readHistory(Ready.ChunkRead wanted) {
         Snapshot snapshot = wanted.snapshot();
-        Moment begun = historyBegun.computeIfAbsent(
-                wanted.peer(), peer -> new Moment(now, entries, bytes));
-        boolean late = now - begun.time > HISTORY_TIME
-                || policy.isDue(
-                        PARTS * (entries - begun.entries),
-                        PARTS * (bytes - begun.bytes),
-                        snapshot.bytes());
         worker.run(
-                () -> late
-                        ? new byte[0]
-                        : snapshots.readHistory(
-                                snapshot, wanted.offset() - snapshot.bytes(), wanted.maxBytes()),
+                () -> snapshots.readHistory(
+                        snapshot, wanted.offset() - snapshot.bytes(), wanted.maxBytes()),
                 read -> raft.chunkRead(wanted, read),
                 failure -> raft.chunkRead(wanted, new byte[0]));
     }

@@ -62,7 +62,7 @@ final class StatusReader {
     NodeStatus inCluster(Cluster c, int priority, boolean removed) {
         Raft raft = c.raft;
         List<NodeStatus.Peer> peers = new ArrayList<>();
-        raft.peers().forEach(p -> peers.add(peer(p)));
+        raft.peers().forEach(p -> peers.add(peer(p, c.snapshots)));
         return new NodeStatus(
                 self,
                 options.address(),
@@ -102,16 +102,14 @@ final class StatusReader {
         return raft.isRebuilding() ? MemberState.REBUILDING : MemberState.MEMBER;
     }
 
-    private static NodeStatus.Peer peer(PeerView p) {
+    private static NodeStatus.Peer peer(PeerView p, SnapshotCoordinator snapshots) {
         return new NodeStatus.Peer(
                 p.replica(),
                 p.match(),
                 p.answered() ? (Long) (p.silence() / 1_000_000) : null,
                 p.active(),
                 p.windowBytes(),
-                p.installing() == null
-                        ? null
-                        : new NodeStatus.SnapshotProgress(p.installing(), p.installedBytes(), null),
+                snapshots.progress(p),
                 p.pace());
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rebuilding whether the peer has lost its log and cannot vote yet
  * @param windowBytes the size of the entries sent to the peer and not yet acknowledged
  * @param installing the snapshot being sent to the peer, or null
- * @param installedBytes how many bytes of the snapshot the peer has received
+ * @param installedBytes how many bytes of the snapshot and its history the peer has received
  */
 public record PeerView(
         ReplicaId replica,
@@ -40,7 +40,7 @@ public record PeerView(
                 p.isRebuilding(),
                 p.windowBytes(),
                 i == null ? null : i.snapshot(),
-                i == null ? 0 : Math.min(i.offset(), i.snapshot().bytes()),
+                i == null ? 0 : i.offset(),
                 p.pace(now, patience));
     }
 }

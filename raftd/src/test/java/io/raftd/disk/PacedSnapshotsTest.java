@@ -30,6 +30,7 @@ class PacedSnapshotsTest {
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
     private final List<Long> pauses = new ArrayList<>();
     private long busy;
+    private boolean loaded = true;
 
     /** A store that writes to memory. */
     private final class MemoryStore extends NoSnapshots {
@@ -53,7 +54,7 @@ class PacedSnapshotsTest {
             new MemoryStore(),
             time -> {
                 pauses.add(time);
-                busy += 1000 * MS;
+                busy += loaded ? time : 0;
             },
             () -> busy);
 
@@ -73,6 +74,17 @@ class PacedSnapshotsTest {
         });
     }
 
+    private long paused() {
+        return pauses.stream().mapToLong(Long::longValue).sum();
+    }
+
+    @Test
+    void pauseEndsWhenTheLogFallsIdle() throws IOException {
+        loaded = false;
+        write(KIB, MS);
+        assertThat(paused()).isEqualTo(10 * MS);
+    }
+
     @Test
     void writesBytesUnchanged() throws IOException {
         assertThat(write(3000, 0).bytes()).isEqualTo(3000 * KIB);
@@ -87,19 +99,19 @@ class PacedSnapshotsTest {
     void writePauseIsNineteenTimesLogBusyTime() throws IOException {
         write(3 * KIB + 1, MS / 100);
         long step = KIB * MS / 100;
-        assertThat(pauses).containsExactly(19 * step, 19 * step, 19 * step);
+        assertThat(paused()).isEqualTo(3 * 19 * step);
     }
 
     @Test
     void writePauseIsAtMostHalfASecond() throws IOException {
         write(KIB, MS);
-        assertThat(pauses).containsExactly(500 * MS);
+        assertThat(paused()).isEqualTo(500 * MS);
     }
 
     @Test
     void doesNotPauseWhileLogIsIdle() throws IOException {
         write(3 * KIB, 0);
-        assertThat(pauses).containsOnly(0L);
+        assertThat(pauses).isEmpty();
     }
 
     @Test
@@ -121,7 +133,7 @@ class PacedSnapshotsTest {
         busy += 2 * MS;
         read(2);
         read(3);
-        assertThat(pauses).containsExactly(9 * MS, 18 * MS, 0L);
+        assertThat(paused()).isEqualTo(9 * 3 * MS);
     }
 
     @Test
@@ -138,6 +150,6 @@ class PacedSnapshotsTest {
         read(0);
         busy += 1000 * MS;
         read(1);
-        assertThat(pauses).containsExactly(500 * MS);
+        assertThat(paused()).isEqualTo(500 * MS);
     }
 }

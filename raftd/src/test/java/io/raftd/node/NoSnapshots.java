@@ -1,13 +1,14 @@
 package io.raftd.node;
 
 import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A snapshot store for tests that need no snapshots. Every read and write throws IOException. */
 public class NoSnapshots implements SnapshotStore {
@@ -41,6 +42,11 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
+    public long historyBytes(Snapshot snapshot) {
+        return 0;
+    }
+
+    @Override
     public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) {
         return new byte[0];
     }
@@ -62,4 +68,9 @@ public class NoSnapshots implements SnapshotStore {
 
     @Override
     public void retain(List<Snapshot> some) {}
+
+    @Override
+    public @Nullable SnapshotWork work() {
+        return null;
+    }
 }

@@ -7,7 +7,6 @@ import io.raftd.acceptance.Case;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
-import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Raft;
 import io.raftd.raft.Settings;
@@ -65,7 +64,7 @@ class SnapshotCoordinatorTest {
      * A snapshot store that records the calls made to it. By default, it reports an incoming
      * snapshot as complete after the first chunk.
      */
-    private static final class FakeSnapshots implements SnapshotStore {
+    private static final class FakeSnapshots extends NoSnapshots {
         final IndexOnlyMachine installed = new IndexOnlyMachine();
         final List<Snapshot> written = new ArrayList<>();
         List<Snapshot> retained = List.of();
@@ -117,16 +116,6 @@ class SnapshotCoordinatorTest {
         }
 
         @Override
-        public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) {
-            return new byte[0];
-        }
-
-        @Override
-        public boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) {
-            return false;
-        }
-
-        @Override
         public StateMachine load(Snapshot snapshot, StateMachine reader) {
             return installed;
         }
@@ -147,6 +136,14 @@ class SnapshotCoordinatorTest {
         @Nullable
         Snapshot snapshot;
 
+        String problem = "";
+        boolean expired;
+
+        @Override
+        public boolean isAnswered() {
+            return expired;
+        }
+
         @Override
         public void done(Snapshot value) {
             snapshot = value;
@@ -154,7 +151,7 @@ class SnapshotCoordinatorTest {
 
         @Override
         public void refused(Refusal refusal) {
-            throw new AssertionError(refusal);
+            problem = refusal.message();
         }
     }
 
@@ -233,6 +230,52 @@ class SnapshotCoordinatorTest {
         assertThat(reply.snapshot).isEqualTo(snapshots.written.get(0)).isEqualTo(n1.snapshot());
     }
 
+    /** Asks for a snapshot at index 2, without running the background jobs. */
+    private RecordingReply ask() {
+        n1.step(append(second(), 2));
+        turns();
+        persist();
+        RecordingReply reply = new RecordingReply();
+        coordinator.take(new Input.TakeSnapshot(2, reply));
+        turns();
+        return reply;
+    }
+
+    @Test
+    void retriesJoinTheWriteOrTheVerificationInProgress() {
+        for (int verifications = 0; verifications < 3; verifications++) {
+            ask().expired = true;
+            RecordingReply retry = ask();
+            background();
+            assertThat(snapshots.written).containsExactly(retry.snapshot);
+            assertThat(snapshots.verified).hasSize(verifications);
+        }
+    }
+
+    @Test
+    void outcomeBetweenTwoAttemptsIsKeptForOneRetry() {
+        ask().expired = true;
+        background();
+        assertThat(ask().snapshot).isNotNull();
+        ask().expired = true;
+        background();
+        assertThat(snapshots.verified).hasSize(1);
+        time += SnapshotWaiters.RETRY_TIME;
+        assertThat(ask().snapshot).as("a late request waits for a verification").isNull();
+    }
+
+    @Test
+    void retryLearnsThatTheWriteHasFailed() {
+        snapshots.failing = true;
+        ask().expired = true;
+        RecordingReply retry = ask();
+        background();
+        assertThat(retry.problem).contains("Input/output error");
+        ask().expired = true;
+        background();
+        assertThat(ask().problem).contains("Input/output error");
+    }
+
     /** Sends a snapshot from n2 to n1. Runs the background job, but does not deliver its result. */
     private void receive(Snapshot snapshot) {
         n1.step(append(second(), 1));
@@ -250,13 +293,13 @@ class SnapshotCoordinatorTest {
         receive(coming);
         ports.deliverResults();
         assertThat(coordinator.status().incoming())
-                .isEqualTo(new NodeStatus.SnapshotProgress(coming, 2, null));
+                .isEqualTo(new NodeStatus.SnapshotProgress(coming, 2, 10, null));
         time = SECOND;
         snapshots.receivedBytes = 6L;
         receive(coming);
         ports.deliverResults();
         assertThat(coordinator.status().incoming())
-                .isEqualTo(new NodeStatus.SnapshotProgress(coming, 6, 1000L));
+                .isEqualTo(new NodeStatus.SnapshotProgress(coming, 6, 10, 1000L));
         snapshots.receivedBytes = null;
         receive(coming);
         ports.deliverResults();

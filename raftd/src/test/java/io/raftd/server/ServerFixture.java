@@ -232,12 +232,17 @@ final class ServerFixture {
                                 40L,
                                 true,
                                 0,
-                                new NodeStatus.SnapshotProgress(snapshot, 300, null),
+                                new NodeStatus.SnapshotProgress(
+                                        snapshot, 300, snapshot.bytes(), null),
                                 new Pace(0L, 0, 2_000_000_000L))),
                         Map.of(),
                         usableLevel),
                 new NodeStatus.Snapshots(
-                        snapshot, new NodeStatus.SnapshotProgress(snapshot, 200, 50L), 0, ""),
+                        snapshot,
+                        new NodeStatus.SnapshotProgress(snapshot, 200, snapshot.bytes(), 50L),
+                        null,
+                        0,
+                        ""),
                 new NodeStatus.MachineStatus(
                         0xfeedL,
                         16,

@@ -30,6 +30,7 @@ public final class CapturedReply<T> implements Reply<T> {
                 refusal);
     }
 
+    @Override
     public boolean isAnswered() {
         return value != null || refusal != null;
     }

@@ -11,10 +11,12 @@ import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Message;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,13 +67,20 @@ class HistoryScenarioTest {
     }
 
     @Test
-    void slowHistoryDoesNotKeepTheFollowerBehind() {
+    void leaderCountsTheHistoryInTheProgress() {
         cluster.network()
                 .drop(m -> m instanceof Message.InstallSnapshot chunk
                         && chunk.offset() >= chunk.snapshot().bytes()
                         && chunk.bytes().length > 0);
-        awaitCatchUp(40 * SECOND);
-        assertThat(store(lagging).oldestRevision()).isGreaterThan(2);
+        cluster.run(5 * SECOND);
+        NodeStatus.SnapshotProgress progress = Scenario.status(leader).membership().peers().stream()
+                .map(NodeStatus.Peer::installing)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+        assertThat(progress.doneBytes())
+                .isEqualTo(progress.snapshot().bytes())
+                .isLessThan(progress.totalBytes());
     }
 
     @Test

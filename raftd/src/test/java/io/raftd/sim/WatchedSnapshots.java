@@ -1,14 +1,15 @@
 package io.raftd.sim;
 
 import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the real snapshot store in the simulator. It records each stored snapshot in the event
@@ -70,6 +71,11 @@ final class WatchedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public long historyBytes(Snapshot snapshot) throws IOException {
+        return snapshots.historyBytes(snapshot);
+    }
+
+    @Override
     public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException {
         byte[] read = snapshots.readHistory(snapshot, back, maxBytes);
         if (read.length == 0) {
@@ -105,5 +111,10 @@ final class WatchedSnapshots implements SnapshotStore {
     @Override
     public void retain(List<Snapshot> some) throws IOException {
         snapshots.retain(some);
+    }
+
+    @Override
+    public @Nullable SnapshotWork work() {
+        return snapshots.work();
     }
 }

@@ -255,15 +255,28 @@ final class ClusterViewBuilder {
     }
 
     /**
-     * Returns the progress of the snapshot transfer to the member, or null. Uses the leader's
-     * report only if the member reports no transfer.
+     * Returns the progress of the snapshot transfer to the member, or null. Only the leader knows
+     * how much history follows the file, and only the member estimates the time.
      */
     private @Nullable Transfer transfer(MemberInfo member, @Nullable Status status) {
-        if (status != null && status.hasTransfer()) {
-            return transfer(status.getTransfer());
-        }
+        Transfer own =
+                status != null && status.hasTransfer() ? transfer(status.getTransfer()) : null;
         PeerStatus peer = leader == null ? null : peer(leader, member);
-        return peer != null && peer.hasTransfer() ? transfer(peer.getTransfer()) : null;
+        Transfer sent = peer != null && peer.hasTransfer() ? transfer(peer.getTransfer()) : null;
+        if (own == null) {
+            return sent;
+        }
+        if (sent == null || sent.totalBytes() <= own.totalBytes()) {
+            return own;
+        }
+        double ownLeft = own.totalBytes() - own.doneBytes();
+        long left = sent.totalBytes() - sent.doneBytes();
+        Long etaMs = own.etaMs();
+        return new Transfer(
+                sent.kind(),
+                sent.doneBytes(),
+                sent.totalBytes(),
+                etaMs == null || ownLeft == 0 ? null : (Long) Math.round(etaMs / ownLeft * left));
     }
 
     private static Transfer transfer(SnapshotTransfer wire) {

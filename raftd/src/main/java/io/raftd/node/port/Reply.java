@@ -8,4 +8,9 @@ public interface Reply<T> {
     void done(T value);
 
     void refused(Refusal refusal);
+
+    /** Returns whether the client has already been sent an answer, such as a timeout. */
+    default boolean isAnswered() {
+        return false;
+    }
 }

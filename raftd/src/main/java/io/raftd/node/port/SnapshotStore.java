@@ -2,14 +2,14 @@ package io.raftd.node.port;
 
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the snapshots of one node.
  *
- * <p>All methods run on a background thread, one call at a time, and may block for a long time.
+ * <p>The methods run on a background thread, one call at a time, and may block for a long time.
  * Another thread may write to the log meanwhile. An IOException means only that the current call
  * failed. Existing snapshots and the log are unaffected.
  */
@@ -47,15 +47,20 @@ public interface SnapshotStore {
      */
     long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException;
 
+    /** Returns about how many bytes {@link #readHistory} has for a snapshot. */
+    long historyBytes(Snapshot snapshot) throws IOException;
+
     /**
-     * Reads the history of changes that belongs to a snapshot, newest first: up to {@code maxBytes}
-     * that end {@code back} bytes before its end. The result is empty where the history starts.
+     * Reads the tail of the history that belongs to a snapshot, newest first: up to
+     * {@code maxBytes} that end {@code back} bytes before its end. The result is empty where the
+     * tail starts.
      */
     byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException;
 
     /**
      * Stores what {@link #readHistory} has returned on another node. The parts arrive in order, and
-     * {@code back} 0 starts anew. Returns false if the disk does not take this part.
+     * {@code back} 0 starts anew. Returns false if the part is beyond the tail, or the disk does
+     * not take it.
      */
     boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) throws IOException;
 
@@ -78,4 +83,8 @@ public interface SnapshotStore {
 
     /** Deletes old snapshots. The newest snapshot and the snapshots in {@code keep} remain. */
     void retain(List<Snapshot> keep) throws IOException;
+
+    /** Returns the progress of the running call, or null. Any thread may ask, and never waits. */
+    @Nullable
+    SnapshotWork work();
 }

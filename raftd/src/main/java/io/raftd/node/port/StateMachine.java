@@ -126,6 +126,11 @@ public interface StateMachine {
         /** Serializes the whole state. Equal states produce equal bytes. */
         void writeTo(OutputStream out) throws IOException;
 
+        /** Returns about how many bytes {@link #writeTo} writes, or 0 if that is unknown. */
+        default long estimatedBytes() {
+            return 0;
+        }
+
         /** Returns, on the event loop, whether {@link #writeTo} may begin. */
         default boolean isReady() {
             return true;

@@ -10,6 +10,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.CoordinationStatus;
@@ -93,7 +94,6 @@ public final class StatusReport {
         NodeStatus now = node.get();
         NodeStatus.LogPosition log = now.log();
         NodeStatus.Membership members = now.membership();
-        Snapshot snapshot = now.snapshots().newest();
         Status.Builder status = Status.newBuilder()
                 .setNode(now.self().node())
                 .setDisk(Uuids.bytes(now.self().disk()))
@@ -127,13 +127,7 @@ public final class StatusReport {
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));
         }
-        if (snapshot != null) {
-            status.setSnapshotIndex(snapshot.index()).setSnapshotTerm(snapshot.term());
-        }
-        status.setInstalledIndex(now.snapshots().installed());
-        if (now.snapshots().incoming() != null) {
-            status.setTransfer(transfer(now.snapshots().incoming()));
-        }
+        addSnapshots(status, now.snapshots());
         measure(status);
         if (now.role() == RoleName.PRECANDIDATE || now.role() == RoleName.CANDIDATE) {
             status.setCampaign(gauges.campaign());
@@ -331,11 +325,29 @@ public final class StatusReport {
         return peer.build();
     }
 
+    private static void addSnapshots(Status.Builder status, NodeStatus.Snapshots snapshots) {
+        Snapshot newest = snapshots.newest();
+        if (newest != null) {
+            status.setSnapshotIndex(newest.index()).setSnapshotTerm(newest.term());
+        }
+        status.setInstalledIndex(snapshots.installed());
+        if (snapshots.incoming() != null) {
+            status.setTransfer(transfer(snapshots.incoming()));
+        }
+        SnapshotWork work = snapshots.work();
+        if (work != null) {
+            status.getSnapshotWorkBuilder()
+                    .setKind(work.step().word())
+                    .setDoneBytes(work.doneBytes())
+                    .setTotalBytes(work.totalBytes());
+        }
+    }
+
     private static SnapshotTransfer transfer(NodeStatus.SnapshotProgress transfer) {
         SnapshotTransfer.Builder wire = SnapshotTransfer.newBuilder()
                 .setKind("snapshot")
                 .setDoneBytes(transfer.doneBytes())
-                .setTotalBytes(transfer.snapshot().bytes());
+                .setTotalBytes(transfer.totalBytes());
         if (transfer.etaMs() != null) {
             wire.setEtaMs(transfer.etaMs());
         }

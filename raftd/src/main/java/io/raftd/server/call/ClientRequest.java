@@ -139,7 +139,7 @@ public final class ClientRequest<T> implements Reply<T> {
         return arrival.deadline;
     }
 
-    /** Returns whether the client has been sent an answer, such as a timeout. */
+    @Override
     public boolean isAnswered() {
         return counted;
     }

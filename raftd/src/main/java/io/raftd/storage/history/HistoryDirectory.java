@@ -36,6 +36,9 @@ public final class HistoryDirectory implements HistoryFiles {
     /** The length of the files in a data directory. It is part of the format. */
     private static final int FILE_BYTES = 8 << 20;
 
+    /** How much of its history goes with a snapshot. More would delay the receiver's catch-up. */
+    public static final int TAIL_BYTES = 64 << 20;
+
     private static final String DIRECTORY = DirectoryLayout.HISTORY;
     private static final Pattern FILE = Pattern.compile("0([0-7]\\d{18})\\.history");
     private static final Pattern MARK = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.mark");
@@ -333,20 +336,29 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
+    /** See {@link SnapshotStore#historyBytes}. */
+    public long tailBytes(long index) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            long end = endOf(files, index);
+            return Math.min(TAIL_BYTES, end - starts(files).stream().reduce(end, Math::min));
+        }
+    }
+
     /** See {@link SnapshotStore#readHistory}. */
     public byte[] send(long index, long back, int maxBytes) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index) - back;
-            if (end <= 0) {
+            long length = Math.min(Math.min(STEP, maxBytes), TAIL_BYTES - back);
+            if (end <= 0 || length <= 0) {
                 return new byte[0];
             }
-            long start = Math.max(end - Math.min(STEP, maxBytes), startOfFile(end - 1));
+            long start = Math.max(end - length, startOfFile(end - 1));
             ByteBuffer bytes = ByteBuffer.allocate((int) (end - start));
             return readStep(files, start, bytes) == bytes.capacity() ? bytes.array() : new byte[0];
         }
     }
 
-    /** See {@link SnapshotStore#stageHistory}. It takes at most a quarter of the free space. */
+    /** See {@link SnapshotStore#stageHistory}. A leader of 1.1.0 offers more than the tail. */
     public boolean receive(long index, long back, byte[] bytes) {
         try {
             return storeReceived(index, back, bytes);
@@ -369,7 +381,7 @@ public final class HistoryDirectory implements HistoryFiles {
         }
         Received sofar = received;
         long total = back + bytes.length;
-        if (sofar == null || sofar.index != index || total > Math.min(GAP, freeBytes() / 3)) {
+        if (sofar == null || sofar.index != index || total > TAIL_BYTES) {
             return false;
         }
         store(sofar.end - total, ByteBuffer.wrap(bytes));

@@ -1,8 +1,11 @@
 package io.raftd.storage.snapshot;
 
 import io.raftd.files.FileProblem;
+import io.raftd.names.SnapshotStep;
 import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StateTooLarge;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
@@ -28,7 +31,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +71,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile boolean closed;
     private volatile boolean archiving;
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
-    private final AtomicLong writtenBytes = new AtomicLong();
+    private final SnapshotMeter meter = new SnapshotMeter();
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
@@ -100,9 +102,14 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return lackedRoom.getAndSet(false);
     }
 
-    /** Returns how many bytes {@link #write} has written in all. Safe for any thread. */
+    /** Returns how many bytes were written, verified or loaded in all. Safe for any thread. */
     public long writtenBytes() {
-        return writtenBytes.get();
+        return meter.bytes();
+    }
+
+    @Override
+    public @Nullable SnapshotWork work() {
+        return meter.work();
     }
 
     /** Returns the index of the newest snapshot, or 0 if there is none. Safe for any thread. */
@@ -122,6 +129,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String temporary = file + TEMP_SUFFIX;
         checkOpen();
         Snapshot written;
+        meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
         try {
             files.create(temporary);
             SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
@@ -136,6 +144,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         } catch (IOException e) {
             discard(temporary, e);
             throw e;
+        } finally {
+            meter.end();
         }
         keep(written);
         damaged = null;
@@ -162,7 +172,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             checkOpen();
             room.append(files, file, position, ByteBuffer.wrap(b, offset, length));
             position += length;
-            writtenBytes.addAndGet(length);
+            meter.count(length);
             if (position - fsynced >= STEP) {
                 files.fsync(file);
                 fsynced = position;
@@ -215,12 +225,15 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     @Override
     public synchronized void verify(Snapshot snapshot) throws IOException {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        meter.begin(SnapshotStep.VERIFYING, snapshot.bytes());
         try {
             if (!new SnapshotReader(input(file)).end().equals(snapshot)) {
                 throw new DamagedSnapshotException(0, "has changed since it was written");
             }
         } catch (IOException e) {
             throw failure(snapshot, e);
+        } finally {
+            meter.end();
         }
     }
 
@@ -315,14 +328,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         checkOpen();
         String part = part(snapshot);
-        if (!isWhole(part, snapshot)) {
+        if (!isLoadable(part, snapshot, reader)) {
             files.delete(part);
             return false;
         }
-        new SnapshotReader(input(part)).parse(state -> {
-            reader.check(state);
-            return reader;
-        });
         history.markReceived(snapshot.index());
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
@@ -340,7 +349,19 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     @Override
     public synchronized StateMachine load(Snapshot snapshot, StateMachine reader) {
-        return new SnapshotScan(new FailStopFiles(files), cluster()).load(snapshot, reader);
+        meter.begin(SnapshotStep.LOADING, snapshot.bytes());
+        try {
+            return new SnapshotScan(new FailStopFiles(files), cluster(), meter::count)
+                    .load(snapshot, reader);
+        } finally {
+            meter.end();
+        }
+    }
+
+    @Override
+    public synchronized long historyBytes(Snapshot snapshot) throws IOException {
+        checkOpen();
+        return history.tailBytes(snapshot.index());
     }
 
     @Override
@@ -357,20 +378,49 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return history.receive(snapshot.index(), back, bytes);
     }
 
-    /** Returns whether the received file matches {@code snapshot} and belongs to this cluster. */
-    private boolean isWhole(String part, Snapshot snapshot) throws IOException {
+    /**
+     * Checks a received file and its state in one pass. Returns false if the file is not the
+     * snapshot, and throws if it is, but the reader rejects its state.
+     */
+    private boolean isLoadable(String part, Snapshot snapshot, StateMachine reader)
+            throws IOException {
+        meter.begin(SnapshotStep.VERIFYING, snapshot.bytes());
         try {
             SnapshotReader in = new SnapshotReader(input(part));
-            return in.header().cluster().equals(cluster()) && in.end().equals(snapshot);
+            in.parse(state -> {
+                reader.check(state);
+                return reader;
+            });
+            return matches(in, snapshot);
+        } catch (DamagedSnapshotException | StateTooLarge e) {
+            if (isWhole(part, snapshot)) {
+                throw e;
+            }
+            return false;
+        } finally {
+            meter.end();
+        }
+    }
+
+    private boolean isWhole(String part, Snapshot snapshot) throws IOException {
+        try {
+            return matches(new SnapshotReader(input(part)), snapshot);
         } catch (DamagedSnapshotException e) {
             return false;
         }
     }
 
+    /** Returns whether a file is {@code snapshot} and belongs to this cluster. */
+    private boolean matches(SnapshotReader in, Snapshot snapshot) throws IOException {
+        return in.header().cluster().equals(cluster()) && in.end().equals(snapshot);
+    }
+
     private InputStream input(String file) {
         return new FileInput((position, into) -> {
             checkOpen();
-            return files.read(file, position, into);
+            int read = files.read(file, position, into);
+            meter.count(read);
+            return read;
         });
     }
 

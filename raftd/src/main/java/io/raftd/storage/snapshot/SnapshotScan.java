@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +25,16 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotScan {
     private final FailStopFiles disk;
     private final @Nullable UUID cluster;
+    private final LongConsumer bytesRead;
 
     /** If {@code cluster} is null, the scan accepts snapshots of any cluster. */
     public SnapshotScan(FailStopFiles disk, @Nullable UUID cluster) {
+        this(disk, cluster, bytes -> {});
+    }
+
+    SnapshotScan(FailStopFiles disk, @Nullable UUID cluster, LongConsumer bytesRead) {
         this.disk = disk;
+        this.bytesRead = bytesRead;
         this.cluster = cluster;
     }
 
@@ -151,6 +158,10 @@ public final class SnapshotScan {
 
     /** Opens a stream that reports I/O errors as StorageFailure, never as IOException. */
     private InputStream input(String file) {
-        return new FileInput((position, into) -> disk.read(file, position, into));
+        return new FileInput((position, into) -> {
+            int read = disk.read(file, position, into);
+            bytesRead.accept(read);
+            return read;
+        });
     }
 }

@@ -1,0 +1,60 @@
+package io.raftctl.cluster;
+
+import io.raftctl.cli.ProgressReporter;
+import io.raftd.client.view.NodeView;
+import io.raftd.names.SnapshotStep;
+import io.raftd.protocol.wire.SnapshotTransfer;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+
+import org.jspecify.annotations.Nullable;
+
+/** Follows one node's passes over snapshot files, during which its other figures stand still. */
+public final class SnapshotWatch {
+    private long counted = -1;
+
+    /** The node's newest snapshot when the wait began. */
+    private long snapshotIndex = -1;
+
+    /** Begins a new wait, because what the caller waits for has made progress. */
+    public void reset() {
+        snapshotIndex = -1;
+    }
+
+    /**
+     * Returns whether the node has got further since the last call. Only one new snapshot counts
+     * for each wait, because a busy node would otherwise hide a stall forever.
+     */
+    public boolean hasAdvanced(@Nullable NodeView node) {
+        Status status = node == null ? null : node.status();
+        if (status == null) {
+            return false;
+        }
+        snapshotIndex = snapshotIndex < 0 ? status.getSnapshotIndex() : snapshotIndex;
+        long before = counted;
+        counted = status.getSnapshotWrittenBytes();
+        return before >= 0
+                && counted != before
+                && (status.getSnapshotIndex() == snapshotIndex || isLoading(node));
+    }
+
+    public static boolean isLoading(@Nullable NodeView node) {
+        Status status = node == null ? null : node.status();
+        return status != null
+                && SnapshotStep.LOADING.is(status.getSnapshotWork().getKind());
+    }
+
+    /** Shows the node's pass, and returns whether it reports one. */
+    public static boolean show(@Nullable Status status, ProgressReporter progress) {
+        if (status == null || !status.hasSnapshotWork()) {
+            return false;
+        }
+        SnapshotTransfer work = status.getSnapshotWork();
+        progress.show(
+                work.getDoneBytes(),
+                Math.max(1, work.getTotalBytes()),
+                status.getNode() + " is " + work.getKind() + " a snapshot: "
+                        + Phrases.sizeOf(work.getDoneBytes(), work.getTotalBytes()));
+        return true;
+    }
+}
