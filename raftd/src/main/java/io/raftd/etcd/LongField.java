@@ -21,7 +21,11 @@ final class LongField<T> {
     private final EtcdRead read;
     private final Supplier<Walk<T>> walks;
     private final ToIntFunction<T> size;
+
+    /** Null once it has ended, because it may hold a value from the history's files. */
     private @Nullable Walk<T> walk;
+
+    private boolean ended;
     private @Nullable List<T> collected = new ArrayList<>();
 
     /** {@code walks} must yield the same elements each time. */
@@ -33,12 +37,14 @@ final class LongField<T> {
 
     /** Continues until the quota is used up. Returns whether it is known if the field is short. */
     boolean collect(Quota quota) {
-        while (collected != null && (walk == null || !walk.isDone())) {
+        while (collected != null && !ended) {
             if (quota.isUsedUp()) {
                 return false;
             }
             walk = walk == null ? walks.get() : walk;
             T element = walk.isDone() ? null : walk.next(quota);
+            ended = walk.isDone();
+            walk = ended ? null : walk;
             if (element != null) {
                 int bytes = Quota.KEY + size.applyAsInt(element);
                 quota.spend(bytes);
@@ -73,7 +79,9 @@ final class LongField<T> {
             return new LargeMessage.Elements() {
                 @Override
                 public @Nullable Object next(Quota quota) {
-                    return pass.next(quota);
+                    T element = pass.next(quota);
+                    quota.spendCopying(element == null ? 0 : size.applyAsInt(element));
+                    return element;
                 }
 
                 @Override

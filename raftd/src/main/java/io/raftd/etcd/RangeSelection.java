@@ -103,8 +103,8 @@ final class RangeSelection {
                 return null;
             }
             count = Math.max(count, seen[0]);
-            KeyValuePair.Builder pair = KvTranslation.pair(key.item());
-            return (request.getKeysOnly() ? pair.clearValue() : pair).build();
+            return KvTranslation.pair(request.getKeysOnly() ? key.item(0) : key.item())
+                    .build();
         });
     }
 

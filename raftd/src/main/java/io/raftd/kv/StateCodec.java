@@ -212,7 +212,7 @@ public final class StateCodec {
             if (imports) {
                 write(at.key(), at.cell().unpack(), true, out);
             } else {
-                write(at.key(), at.cell().unpack().value(), out);
+                write(at.key(), at.cell().unpack().value().bytes(), out);
             }
         }
     }
@@ -238,8 +238,8 @@ public final class StateCodec {
 
     private static void write(Cell cell, boolean withLease, DataOutputStream out)
             throws IOException {
-        out.writeInt(cell.value().length);
-        out.write(cell.value());
+        out.writeInt(cell.value().length());
+        cell.value().writeTo(out);
         out.writeLong(cell.createRevision());
         out.writeLong(cell.modRevision());
         out.writeLong(cell.version());

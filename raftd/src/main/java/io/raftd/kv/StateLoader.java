@@ -134,7 +134,7 @@ final class StateLoader implements StateReader.Sink {
     @Override
     public void item(byte[] key, Cell cell) throws IOException {
         keys++;
-        if (count(RestoreTotals.bytes(key, cell.value(), cell.lease())) != Depth.NOTHING) {
+        if (count(RestoreTotals.bytes(key, cell.value().length(), cell.lease())) != Depth.NOTHING) {
             checkLease(cell, leases);
         }
         if (depth == Depth.ALL) {
@@ -162,7 +162,7 @@ final class StateLoader implements StateReader.Sink {
     @Override
     public void staged(byte[] key, Cell cell) throws IOException {
         keys++;
-        if (count(RestoreTotals.bytes(key, cell.value(), cell.lease())) == Depth.ALL) {
+        if (count(RestoreTotals.bytes(key, cell.value().length(), cell.lease())) == Depth.ALL) {
             checkLease(cell, stagedLeases);
             staged.append(key, cell);
             stagedLeases.move(key, 0, cell.lease());

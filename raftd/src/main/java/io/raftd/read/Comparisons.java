@@ -57,7 +57,7 @@ public final class Comparisons {
         KeyCursor key = keys.next(quota);
         if (key != null) {
             quota.spend(key.valueLength());
-            holds = comparison.holdsFor(key.item());
+            holds = comparison.holdsFor(key.item(comparison.neededBytes()));
         }
         if (keys.isDone() || key != null && !holds) {
             keys = null;

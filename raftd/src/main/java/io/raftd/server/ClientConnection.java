@@ -298,6 +298,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         audit(pending.id(), answer);
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
+        output.reads.spend(frame.prefix().rest());
         // A page has waited for its memory already.
         if (answer.encoded().isEmpty()
                 && !service.hasRoom(output.unsent(), frame.prefix().rest())) {
@@ -305,7 +306,6 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             pending.count(sent);
             frame = sent.frame(pending.id());
         }
-        output.reads.spend(frame.prefix().rest());
         write(frame);
         updateAutoRead();
     }

@@ -70,7 +70,7 @@ public final class WatchPage {
             }
             quota.spend(Quota.KEY / 4);
             if (cursor.isIn(keys)) {
-                Change change = previous ? cursor.change() : withoutPrevious(cursor.change());
+                Change change = cursor.change(previous);
                 changes.add(change);
                 bytes += change.bytes(previous);
                 quota.spend(Quota.KEY + change.bytes(previous));
@@ -86,10 +86,6 @@ public final class WatchPage {
         }
         changes.removeIf(change -> change.revision() == unfinished);
         return new WatchPage(changes, Position.startOf(unfinished), false);
-    }
-
-    private static Change withoutPrevious(Change change) {
-        return new Change(change.key(), change.revision(), change.item(), null);
     }
 
     /** Returns the changes. They have the previous items only if the watch has asked for them. */

@@ -21,6 +21,11 @@ public final class Quota {
         left -= work;
     }
 
+    /** Pays for a plain copy, which is much cheaper than encoding. */
+    public void spendCopying(long bytes) {
+        spend(bytes / 16);
+    }
+
     public boolean isUsedUp() {
         return left <= 0 || awaited != null;
     }
@@ -48,7 +53,7 @@ public final class Quota {
         return signal;
     }
 
-    long left() {
+    public long left() {
         return left;
     }
 }

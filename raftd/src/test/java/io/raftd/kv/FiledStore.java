@@ -6,6 +6,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.history.HistorySpace;
+import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.StoreReader;
@@ -128,6 +129,12 @@ final class FiledStore {
             }
         }
         return Optional.of(items);
+    }
+
+    long count(KeyView view, KeyRange range) {
+        KeyCount count = view.count(range);
+        return await(quota -> count.advance(quota) && !view.isLost() ? null : count)
+                .value();
     }
 
     List<String> files() {

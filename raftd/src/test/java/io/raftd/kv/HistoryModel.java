@@ -142,6 +142,12 @@ abstract class HistoryModel {
                 .isEqualTo(requireNonNull(states.get(view.revision())).stream()
                         .map(item -> text(item))
                         .toList());
+        List<Item> items = requireNonNull(states.get(view.revision()));
+        KeyRange rest = FiledStore.ALL;
+        for (int listed = 0; listed < items.size(); listed += 1 + items.size() / 3) {
+            rest = listed == 0 ? rest : rest.after(items.get(listed - 1).key());
+            assertThat(filed.count(view, rest)).isEqualTo(items.size() - listed);
+        }
     }
 
     FiledStore restart(CrashableFiles disk, byte[] snapshot) throws IOException {

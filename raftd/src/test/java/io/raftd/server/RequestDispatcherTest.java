@@ -225,6 +225,7 @@ class RequestDispatcherTest {
                         "bootstrap",
                         "damage",
                         "snapshot_damage",
+                        "snapshot_work",
                         "staging",
                         "archive",
                         "uptime_ms");

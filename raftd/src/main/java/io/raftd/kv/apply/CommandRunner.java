@@ -89,7 +89,7 @@ public record CommandRunner(KeySpace keys, Restores restores)
 
     @Override
     public Task<CommandResult> fenced(Fenced fenced) {
-        Item lock = keys.get(fenced.key());
+        Item lock = keys.get(fenced.key(), 0);
         return lock != null && lock.createRevision() == fenced.token()
                 ? fenced.command().accept(this)
                 : quota -> new Declined(Cause.LOCK_LOST, keys.revision());

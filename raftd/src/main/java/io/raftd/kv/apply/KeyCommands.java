@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes the commands that write one key. */
 record KeyCommands(KeySpace keys) {
+    private static final int LONGEST_NUMBER = Long.toString(Long.MIN_VALUE).length();
+
     CommandResult put(Put put) {
         return write(put.key(), put.value(), 0);
     }
@@ -30,7 +32,8 @@ record KeyCommands(KeySpace keys) {
     }
 
     CommandResult compareAndSet(CompareAndSet command) {
-        Item old = keys.get(command.key());
+        int compared = command.expect() instanceof Expect.Value e ? e.value().length + 1 : 0;
+        Item old = keys.get(command.key(), compared);
         if (isAsExpected(command.expect(), old)) {
             return write(command.key(), command.value(), 0);
         }
@@ -50,7 +53,7 @@ record KeyCommands(KeySpace keys) {
     }
 
     CommandResult increment(Increment command) {
-        Item old = keys.get(command.key());
+        Item old = keys.get(command.key(), LONGEST_NUMBER + 1);
         OptionalLong number = old == null ? OptionalLong.of(0) : number(old.value());
         if (number.isEmpty()) {
             return Rejected.NOT_A_NUMBER;
@@ -65,7 +68,7 @@ record KeyCommands(KeySpace keys) {
 
     /** Parses a value. Returns empty if {@link Long#toString(long)} could not have produced it. */
     private static OptionalLong number(byte[] value) {
-        if (value.length > Long.toString(Long.MIN_VALUE).length()) {
+        if (value.length > LONGEST_NUMBER) {
             return OptionalLong.empty();
         }
         String text = new String(value, ISO_8859_1);

@@ -26,7 +26,7 @@ public final class RestoreTotals {
 
     public void add(byte[] key, Cell cell) {
         items++;
-        bytes += bytes(key, cell.value(), cell.lease());
+        bytes += bytes(key, cell.value().length(), cell.lease());
         digest += cell.hash();
     }
 
@@ -36,8 +36,8 @@ public final class RestoreTotals {
     }
 
     /** Returns the estimated heap size of a key, with its link to a lease. */
-    public static long bytes(byte[] key, byte[] value, long lease) {
-        return RestoreStep.Pair.bytes(key, value)
+    public static long bytes(byte[] key, int valueLength, long lease) {
+        return RestoreStep.Pair.bytes(key, valueLength)
                 + (lease == 0 ? 0 : LeaseTable.LINK_BYTES + key.length);
     }
 

@@ -104,7 +104,7 @@ public final class StagedRestore {
             }
             last = pair.key();
             long lease = pair.origin() == null ? 0 : pair.origin().lease();
-            bytes += RestoreTotals.bytes(pair.key(), pair.value(), lease);
+            bytes += RestoreTotals.bytes(pair.key(), pair.value().length, lease);
         }
         if (batch.isImport() != begin.isImport() || begin.isImport() && !fitsImport(batch)) {
             return NotRestored.INCOMPLETE;

@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Both passes keep what is left to do on a stack of short steps, and can pause between any two.
  */
 public final class TransactionRun implements Task<CommandResult> {
-    private static final byte[] NO_VALUE = {};
-
     /** All later writes wait while a transaction reads the history's files, so there is a limit. */
     private static final int MAX_FILE_READS = 64;
 
@@ -147,7 +145,7 @@ public final class TransactionRun implements Task<CommandResult> {
         steps.push(() -> {
             if (!cursor.advance()) {
                 outcome.accept(holds);
-            } else if (comparison.holdsFor(cursor.item())) {
+            } else if (comparison.holdsFor(cursor.item(comparison.neededBytes()))) {
                 compare(comparison, cursor, true, outcome);
             } else {
                 outcome.accept(false);
@@ -175,7 +173,7 @@ public final class TransactionRun implements Task<CommandResult> {
     }
 
     private @Nullable Declined check(Put put) {
-        if (keepsSomething(put) && keys.get(put.key()) == null) {
+        if (keepsSomething(put) && keys.get(put.key(), 0) == null) {
             return new Declined(Cause.KEY_NOT_FOUND, keys.revision());
         }
         return put.expiry() == Expiry.LEASE && keys.leases().get(put.operand()) == null
@@ -215,6 +213,7 @@ public final class TransactionRun implements Task<CommandResult> {
     /** Writes a key, and returns the size of its value. */
     private long put(Put put, List<OpResult> results) {
         Item old = put.previous() || keepsSomething(put) ? keys.get(put.key()) : null;
+        quota.spendCopying(old == null ? 0 : old.bytes());
         long lease = switch (put.expiry()) {
             case NEVER -> 0;
             case LEASE -> put.operand();
@@ -229,7 +228,7 @@ public final class TransactionRun implements Task<CommandResult> {
         keys.put(put.key(), value, lease);
         Collected replaced = new Collected(put.previous() ? Detail.FULL : Detail.NONE, 0);
         if (old != null) {
-            replaced.offer(() -> old);
+            replaced.offer(valueBytes -> old);
         }
         results.add(replaced.result(keys.table().size() == before ? 1 : 0));
         return value.length;
@@ -314,14 +313,15 @@ public final class TransactionRun implements Task<CommandResult> {
         }
 
         /** Returns whether the item was kept. */
-        boolean offer(Supplier<Item> item) {
+        boolean offer(IntFunction<Item> item) {
             offered++;
             if (detail == Detail.NONE) {
                 return false;
             }
             more = kept.size() >= limit || resultBytes >= TransactionResult.MAX_BYTES;
             if (!more) {
-                Item shown = detail == Detail.KEYS ? item.get().withValue(NO_VALUE) : item.get();
+                Item shown = item.apply(detail == Detail.KEYS ? 0 : Integer.MAX_VALUE);
+                quota.spendCopying(shown.bytes());
                 kept.add(shown);
                 resultBytes += shown.bytes();
             }

@@ -31,6 +31,11 @@ public record Comparison(
         NOT_EQUAL
     }
 
+    /** Returns how much of a value {@link #holdsFor} needs. */
+    public int neededBytes() {
+        return value.length + 1;
+    }
+
     public boolean holdsFor(Item item) {
         return accepts(
                 switch (target) {

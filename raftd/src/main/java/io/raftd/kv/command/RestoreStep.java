@@ -210,7 +210,11 @@ public sealed interface RestoreStep extends Command {
 
         /** Returns the estimated heap size of an item with this key and value. */
         public static long bytes(byte[] key, byte[] value) {
-            return (long) key.length + value.length + OVERHEAD;
+            return bytes(key, value.length);
+        }
+
+        public static long bytes(byte[] key, int valueLength) {
+            return (long) key.length + valueLength + OVERHEAD;
         }
     }
 }

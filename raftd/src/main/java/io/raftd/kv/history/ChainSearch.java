@@ -127,7 +127,7 @@ final class ChainSearch {
         for (Wanted key : wanted) {
             key.loaded = key.number >= needed.number && valueBytes <= maxValueBytes;
             key.cell = key.loaded ? scattered.at(key.first).before() : null;
-            valueBytes += key.cell == null ? 0 : key.cell.value().length;
+            valueBytes += key.cell == null ? 0 : key.cell.value().length();
         }
     }
 

@@ -110,8 +110,16 @@ public final class ChangeCursor {
     }
 
     public Change change() {
+        return change(true);
+    }
+
+    /** Returns the change, with or without the item that it has replaced. */
+    public Change change(boolean previous) {
         return new Change(
-                key(), revision(), item(current().after()), item(current().before()));
+                key(),
+                revision(),
+                item(current().after()),
+                previous ? item(current().before()) : null);
     }
 
     private @Nullable Item item(@Nullable Cell cell) {

@@ -232,7 +232,7 @@ public final class History {
         added++;
         newest = revision;
         if (after == null) {
-            tombstones.add(key, revision, position);
+            tombstones.add(key, before, revision, position);
             limitTombstones();
         }
         RecordedChange change = new RecordedChange(

@@ -8,7 +8,6 @@ import io.raftd.kv.tree.TreeCursor;
 import io.raftd.node.port.HistoryFiles;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -202,13 +201,13 @@ public final class HistoryLoader {
                 if (tombstones.bytes() > spareBytes.getAsLong() / 2) {
                     tombstones.forgetThrough(change.revision(), 0);
                 }
-                tombstones.add(change.key(), change.revision(), change.position());
+                tombstones.add(change.key(), change.before(), change.revision(), change.position());
                 return true;
             }
             if (live == null
                     || after == null
                     || live.modRevision() != after.modRevision()
-                    || !Arrays.equals(live.unpack().value(), after.value())) {
+                    || !live.unpack().value().equals(after.value())) {
                 return false;
             }
             live.link(change.position());

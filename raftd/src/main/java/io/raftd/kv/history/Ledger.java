@@ -92,7 +92,7 @@ public final class Ledger {
     }
 
     private static int valueBytes(@Nullable Cell cell) {
-        return cell == null ? 0 : cell.value().length;
+        return cell == null ? 0 : cell.value().length();
     }
 
     private int slot(long revision) {

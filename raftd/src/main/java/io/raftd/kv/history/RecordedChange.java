@@ -2,6 +2,7 @@ package io.raftd.kv.history;
 
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.Value;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record RecordedChange(
     }
 
     private static int length(@Nullable Cell cell) {
-        return cell == null ? 0 : CELL_BYTES + cell.value().length;
+        return cell == null ? 0 : CELL_BYTES + cell.value().length();
     }
 
     long end() {
@@ -78,9 +79,10 @@ public record RecordedChange(
     }
 
     private static void encode(@Nullable Cell cell, ByteBuffer out) {
-        out.putInt(cell == null ? ABSENT : cell.value().length);
+        out.putInt(cell == null ? ABSENT : cell.value().length());
         if (cell != null) {
-            out.put(cell.value()).putLong(cell.createRevision()).putLong(cell.modRevision());
+            cell.value().writeTo(out);
+            out.putLong(cell.createRevision()).putLong(cell.modRevision());
             out.putLong(cell.version()).putLong(cell.lease());
         }
     }
@@ -119,7 +121,7 @@ public record RecordedChange(
         return length == ABSENT
                 ? null
                 : new Cell(
-                        bytes(in, length),
+                        Value.read(in, length),
                         in.getLong(),
                         in.getLong(),
                         in.getLong(),

@@ -8,6 +8,8 @@ import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
 import io.raftd.work.Quota;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Points from each recently deleted key to its deletion, so that a read at an old revision finds
  * the key. When memory is short they are forgotten early, which ends such reads but no watch.
@@ -51,10 +53,16 @@ public final class Tombstones {
         return bytes;
     }
 
-    /** Adds a tombstone for a key that has none. */
+    /** Adds a tombstone for a key that has none, and whose creation is unknown. */
     void add(byte[] key, long revision, long position) {
+        add(key, null, revision, position);
+    }
+
+    /** Adds a tombstone for a key that has none, and whose last cell was {@code deleted}. */
+    void add(byte[] key, @Nullable Cell deleted, long revision, long position) {
         if (revision > since) {
-            tree.put(key, Cell.pointer(revision, position));
+            long createdAt = deleted == null ? 0 : deleted.createRevision();
+            tree.put(key, Cell.tombstone(createdAt, revision, position));
             bytes += Pair.bytes(key, NOTHING);
             newest = Math.max(newest, revision);
         }

@@ -1,7 +1,7 @@
 package io.raftd.kv.mvcc;
 
 import io.raftd.work.Quota;
-
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyCount {
     private final @Nullable KeyCursor changed;
+    private LongUnaryOperator finisher = LongUnaryOperator.identity();
     private long value;
+    private boolean resolving;
+    private boolean done;
 
     /** {@code changed} must visit at least the keys that were created or deleted since. */
     KeyCount(long newest, @Nullable KeyCursor changed) {
@@ -18,13 +21,26 @@ public final class KeyCount {
         this.changed = changed;
     }
 
+    /** Has the final value passed through a function, and returns this count. */
+    KeyCount andThen(LongUnaryOperator function) {
+        finisher = finisher.andThen(function);
+        return this;
+    }
+
     /** Takes one step, as a cursor does. Returns false once {@link #value} is final. */
     public boolean advance(Quota quota) {
-        if (changed == null || changed.isResolved() && !changed.advance()) {
+        if (done) {
             return false;
         }
-        if (changed.resolve(quota)) {
-            value += (changed.exists() ? 1 : 0) - (changed.existsNow() ? 1 : 0);
+        if (changed == null || !resolving && !changed.advance()) {
+            value = finisher.applyAsLong(value);
+            done = true;
+            return false;
+        }
+        boolean existed = changed.isKnownToHaveExisted();
+        resolving = !existed && !changed.resolve(quota);
+        if (!resolving) {
+            value += (existed || changed.exists() ? 1 : 0) - (changed.existsNow() ? 1 : 0);
         }
         return true;
     }

@@ -132,6 +132,12 @@ public final class KeyCursor {
         return cell != null;
     }
 
+    /** Returns whether an unresolved key's tombstone shows that it existed at the revision. */
+    boolean isKnownToHaveExisted() {
+        long createdAt = existsNow() ? 0 : requireNonNull(current).cell().version();
+        return !resolved && createdAt != 0 && keys.base() + createdAt <= keys.revision();
+    }
+
     /** Returns whether the key exists at the newest revision. */
     boolean existsNow() {
         return current == live;
@@ -146,7 +152,12 @@ public final class KeyCursor {
     }
 
     public Item item() {
-        return requireNonNull(cell).unpack().item(key(), keys.base());
+        return item(Integer.MAX_VALUE);
+    }
+
+    /** Returns the item with only the start of its value, which saves copying the rest. */
+    public Item item(int maxValueBytes) {
+        return requireNonNull(cell).unpack().item(key(), keys.base(), maxValueBytes);
     }
 
     public int valueLength() {

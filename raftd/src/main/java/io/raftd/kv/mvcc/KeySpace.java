@@ -32,6 +32,7 @@ public final class KeySpace {
     /** The hash seed: "accounts" in ASCII. */
     private static final long ACCOUNTS_TAG = 0x6163636f756e7473L;
 
+    final KnownCounts counts = new KnownCounts();
     private KeyTable table;
     private LeaseTable leases;
     private final History history;
@@ -216,8 +217,13 @@ public final class KeySpace {
     }
 
     public @Nullable Item get(byte[] key) {
+        return get(key, Integer.MAX_VALUE);
+    }
+
+    /** See {@link KeyCursor#item(int)}. */
+    public @Nullable Item get(byte[] key, int maxValueBytes) {
         PackedCell cell = at(0).tree().find(key);
-        return cell == null ? null : cell.unpack().item(key, base);
+        return cell == null ? null : cell.unpack().item(key, base, maxValueBytes);
     }
 
     /**

@@ -92,7 +92,7 @@ public final class KeyTable {
     public void account(byte[] key, @Nullable Cell cell, int sign) {
         if (cell != null) {
             digest += sign * cell.hash();
-            bytes += sign * Pair.bytes(key, cell.value());
+            bytes += sign * Pair.bytes(key, cell.value().length());
         }
     }
 

@@ -10,10 +10,12 @@ import io.raftd.keys.KeyRange;
 public final class KeyView implements AutoCloseable {
     private final KeysAt keys;
     private final Runnable releaseHistory;
+    private final KnownCounts counts;
     private boolean closed;
 
     /** Pins the trees of {@code live}. */
-    KeyView(KeysAt live) {
+    KeyView(KeysAt live, KnownCounts counts) {
+        this.counts = counts;
         KeysAt.Past past = live.past();
         keys = new KeysAt(
                 live.revision(),
@@ -32,7 +34,7 @@ public final class KeyView implements AutoCloseable {
     }
 
     public KeyCount count(KeyRange range) {
-        return open().count(range);
+        return keys.past() == null ? open().count(range) : counts.count(open(), range);
     }
 
     /** See {@link KeysAt#isLost}. */

@@ -102,7 +102,7 @@ public final class StoreReader implements StateMachine.Answer {
             throw new IllegalArgumentException("revision " + revision + " is not within "
                     + oldestViewable() + " to " + revision());
         }
-        return new KeyView(keys.at(revision));
+        return new KeyView(keys.at(revision), live.counts);
     }
 
     /**

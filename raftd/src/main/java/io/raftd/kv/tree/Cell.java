@@ -11,7 +11,7 @@ import io.raftd.kv.command.Item;
  *     are local to a node, and not part of the replicated state.
  */
 public record Cell(
-        byte[] value,
+        Value value,
         long createRevision,
         long modRevision,
         long version,
@@ -41,7 +41,8 @@ public record Cell(
         if (lease != 0) {
             hash.add(lease);
         }
-        return new Cell(value, createRevision, modRevision, version, lease, hash.end(), NOWHERE);
+        return new Cell(
+                Value.of(value), createRevision, modRevision, version, lease, hash.end(), NOWHERE);
     }
 
     /** Returns the cell of a restored key. Relative revisions count the restore as write 1. */
@@ -49,9 +50,12 @@ public record Cell(
         return of(key, value, 1, 1, 1, 0);
     }
 
-    /** Returns a cell that only points to a change in the history. */
-    public static Cell pointer(long revision, long position) {
-        return new Cell(new byte[0], revision, revision, 0, 0, 0, position);
+    /**
+     * Returns a cell that points to a deletion in the history. Its version is the revision that had
+     * created the key, or 0 if that is unknown.
+     */
+    public static Cell tombstone(long createdAt, long deletedAt, long position) {
+        return new Cell(Value.EMPTY, deletedAt, deletedAt, createdAt, 0, 0, position);
     }
 
     public Cell at(long newPosition) {
@@ -60,6 +64,17 @@ public record Cell(
 
     /** Returns the cell as clients see it. {@code base} is the revision before the last restore. */
     public Item item(byte[] key, long base) {
-        return new Item(key, value, base + createRevision, base + modRevision, version, lease);
+        return item(key, base, value.length());
+    }
+
+    /** Returns the item with only the start of its value. */
+    public Item item(byte[] key, long base, int maxValueBytes) {
+        return new Item(
+                key,
+                value.prefix(maxValueBytes),
+                base + createRevision,
+                base + modRevision,
+                version,
+                lease);
     }
 }

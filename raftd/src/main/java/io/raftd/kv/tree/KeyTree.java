@@ -155,7 +155,7 @@ public final class KeyTree {
         Cell cell = update.apply(found < 0 ? null : leaf.cell(found).unpack());
         TreeLeaf.LargeValue replaced = found < 0 ? null : leaf.largeValue(found);
         if (replaced != null) {
-            generations.dropped(replaced.generation(), replaced.bytes().length);
+            generations.dropped(replaced.generation(), replaced.bytes().length());
         }
         if (cell != null && found < 0) {
             leaf.insert(~found, key, cell, generations.current());

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Cell} as it lies in a page of the tree: six numbers, the length of the value, and the
- * value. A large value stays in an array of its own, which the tree, the history and readers share.
- * An instance is valid until its page changes.
+ * value. A large value stays outside the page, where the tree, the history and readers share it. An
+ * instance is valid until its page changes.
  *
  * @param largeValue the value if it is large, otherwise null
  */
-public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
+public record PackedCell(byte[] bytes, int at, @Nullable Value largeValue) {
     private static final int MAX_INLINE_BYTES = 2048;
 
     private static final int CREATE_REVISION = 0;
@@ -31,12 +31,12 @@ public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
 
     static boolean isLarge(Cell cell) {
-        return cell.value().length > MAX_INLINE_BYTES;
+        return cell.value().length() > MAX_INLINE_BYTES;
     }
 
     /** Returns how many bytes {@link #write} writes. */
     static int length(Cell cell) {
-        return VALUE + (isLarge(cell) ? 0 : cell.value().length);
+        return VALUE + (isLarge(cell) ? 0 : cell.value().length());
     }
 
     /** Packs a cell. If its value is large, the caller must keep the value. */
@@ -47,9 +47,10 @@ public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
         LONG.set(to, at + LEASE, cell.lease());
         LONG.set(to, at + HASH, cell.hash());
         LONG.set(to, at + POSITION, cell.position());
-        INT.set(to, at + VALUE_LENGTH, cell.value().length);
+        INT.set(to, at + VALUE_LENGTH, cell.value().length());
         if (!isLarge(cell)) {
-            System.arraycopy(cell.value(), 0, to, at + VALUE, cell.value().length);
+            System.arraycopy(
+                    cell.value().bytes(), 0, to, at + VALUE, cell.value().length());
         }
     }
 
@@ -94,9 +95,9 @@ public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
     }
 
     public Cell unpack() {
-        byte[] value = largeValue != null
+        Value value = largeValue != null
                 ? largeValue
-                : Arrays.copyOfRange(bytes, at + VALUE, at + VALUE + valueLength());
+                : Value.of(Arrays.copyOfRange(bytes, at + VALUE, at + VALUE + valueLength()));
         return new Cell(
                 value,
                 createRevision(),

@@ -38,7 +38,7 @@ final class TreeLeaf extends TreeNode {
     private @Nullable LargeValue @Nullable [] large;
 
     /** A value outside the page, and the generation in which it was written. */
-    record LargeValue(byte[] bytes, long generation) {}
+    record LargeValue(Value bytes, long generation) {}
 
     TreeLeaf(long generation) {
         super(generation);

@@ -127,8 +127,8 @@ final class TxnPage extends PageAnswer {
         }
 
         private boolean list(TxnResult.OpResult.Builder slice, Quota quota) {
-            keys = keys == null ? source.keys() : keys;
             while (!listed && !quota.isUsedUp()) {
+                keys = keys == null ? source.keys() : keys;
                 found = found == null ? keys.next(quota) : found;
                 if (found == null) {
                     listed = keys.isDone();
@@ -143,6 +143,11 @@ final class TxnPage extends PageAnswer {
                     return false;
                 }
             }
+            if (listed) {
+                // A cursor holds its last value, and nothing accounts for one from the files.
+                keys = null;
+                found = null;
+            }
             return listed;
         }
 
@@ -156,8 +161,8 @@ final class TxnPage extends PageAnswer {
             if (!admit(Item.bytes(key.keyLength(), values ? key.valueLength() : 0), quota)) {
                 return false;
             }
-            KeyValue.Builder item = ResultEncoder.item(key.item());
-            slice.addItems(values ? item : item.clearValue());
+            KeyValue.Builder item = ResultEncoder.item(values ? key.item() : key.item(0));
+            slice.addItems(item);
             return true;
         }
 

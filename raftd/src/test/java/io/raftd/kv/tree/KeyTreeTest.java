@@ -112,7 +112,7 @@ class KeyTreeTest {
             PackedCell cell = at.cell();
             long created = cell.createRevision();
             if (created > createdAfter) {
-                found.add(Cell.of(at.key(), cell.unpack().value(), created, created, 1, 0)
+                found.add(Cell.of(at.key(), cell.unpack().value().bytes(), created, created, 1, 0)
                         .hash());
             }
         }
