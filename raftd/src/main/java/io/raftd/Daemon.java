@@ -240,7 +240,8 @@ final class Daemon {
                 services.gate(), access.passwords(), config.limits().tokenTtl());
         Ports ports = new Ports(
                 tracer.timed(storage),
-                new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
+                new PacedSnapshots(
+                        opened.storage().snapshots(), nanos -> pause(snapshots, nanos), disk::busy),
                 links,
                 start.state,
                 disk,
@@ -447,6 +448,13 @@ final class Daemon {
                 config.seeds().join().stream().map(Endpoint::toString).toList());
     }
 
+    /** Lets snapshots yield to the log, unless the disk needs one to make room. */
+    private void pause(DiskThread snapshots, long nanos) {
+        if (!storage.survey().plan().isLogTooLong()) {
+            snapshots.pause(nanos);
+        }
+    }
+
     private void checkStatus() {
         // With long heartbeats, the turns alone would look like pauses.
         clock.advance(loop.ticker().nanoTime());
@@ -549,6 +557,9 @@ final class Daemon {
         }
         clients.flush();
         metrics.afterTurn();
+        if (storage.survey().wasOutdated()) {
+            archive.prune();
+        }
         term = node.term();
         if (node.isRemoved()) {
             nodeLoop.stop();

@@ -4,6 +4,7 @@ import io.netty.util.concurrent.Ticker;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
@@ -152,6 +153,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     public long diskFreeBytes() {
         LogUsage stats = storage.stats();
         return stats == null ? 0 : stats.freeBytes();
+    }
+
+    @Override
+    public DiskPlan diskPlan() {
+        return storage.stats() == null ? DiskPlan.UNMEASURED : storage.survey().plan();
     }
 
     @Override

@@ -2,13 +2,11 @@ package io.raftctl.cluster;
 
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeAlarm;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
-import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.Comparator;
@@ -103,8 +101,7 @@ public final class ClusterProblems {
                 node == null || node.witness() != null
                         ? brief
                         : node.name() + " (" + node.address() + ") is unreachable: " + node.error();
-            case LOW_DISK ->
-                brief + " (its log, plus " + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")";
+
             default -> brief;
         };
         boolean critical = reason.code().isFatal() || reason.code() == Reason.Code.DIVERGED;

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log stats}: shows the index range, size and segment files of a node's log. */
 final class LogStatsCommand extends Verb implements Callable<Integer> {
-    /** The output. The commit index and the applied index are null for a stopped node. */
+    /**
+     * The output. The commit index and the applied index are null for a stopped node. So is the
+     * disk, also for a node of 1.1.0 or earlier.
+     */
     private record Extent(
             @Nullable String node,
             long firstIndex,
@@ -27,7 +30,8 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
             @Nullable Long commitIndex,
             @Nullable Long appliedIndex,
             long logBytes,
-            List<SegmentFile> segments)
+            List<SegmentFile> segments,
+            @Nullable DiskShares disk)
             implements Document {
         private static final List<Column<SegmentFile>> COLUMNS = List.of(
                 Column.of("FILE", SegmentFile::file),
@@ -43,6 +47,9 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
                     + ", " + Phrases.size(logBytes));
             page.heading("");
             page.table(COLUMNS, segments);
+            if (disk != null) {
+                disk.text(page);
+            }
         }
 
         @Override
@@ -60,6 +67,11 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
                                     .put("firstIndex", segment.firstIndex())
                                     .put("lastIndex", segment.lastIndex())
                                     .put("sizeBytes", segment.bytes()));
+            if (disk == null) {
+                json.nothing("disk");
+            } else {
+                json.object("disk", () -> disk.json(json));
+            }
         }
     }
 
@@ -101,7 +113,8 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
                     stats.getSegmentsList().stream()
                             .map(s -> new SegmentFile(
                                     s.getFile(), s.getFirstIndex(), s.getLastIndex(), s.getBytes()))
-                            .toList());
+                            .toList(),
+                    stats.hasDiskUsage() ? new DiskShares(stats.getDiskUsage()) : null);
         }
     }
 
@@ -113,7 +126,8 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
                 null,
                 null,
                 contents.segments().stream().mapToLong(SegmentFile::bytes).sum(),
-                contents.segments());
+                contents.segments(),
+                null);
     }
 
     /** Describes the index range of a log, which may be empty. */

@@ -5,7 +5,6 @@ import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.archive.ArchiveDirectory;
-import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
@@ -34,7 +33,7 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
         this.directory = directory;
         this.files = files;
         this.replica = replica;
-        this.archive = new ArchiveDirectory(files, Retention.NONE, () -> false);
+        this.archive = new ArchiveDirectory(files);
     }
 
     /**

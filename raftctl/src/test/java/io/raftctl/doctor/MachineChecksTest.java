@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.text.Step;
@@ -25,6 +26,17 @@ class MachineChecksTest {
         assertThat(fixture.finding(FindingCode.LOW_DISK).evidence())
                 .containsEntry("diskFreeBytes", 612 * MIB - 1)
                 .containsEntry("wantedBytes", 612 * MIB);
+    }
+
+    @Test
+    void believesANodeThatReportsItsNeed() {
+        DiskUsage.Builder disk = DiskUsage.newBuilder().setNeededBytes(20 * MIB);
+        FactsFixture fixture = new FactsFixture()
+                .node("n2", status -> status.setDiskUsage(disk).setDiskFreeBytes(20 * MIB));
+        assertThat(fixture.codes()).isEmpty();
+        fixture.node("n2", status -> status.setDiskFreeBytes(19 * MIB));
+        assertThat(fixture.finding(FindingCode.LOW_DISK).evidence())
+                .containsEntry("wantedBytes", 20 * MIB);
     }
 
     @Test

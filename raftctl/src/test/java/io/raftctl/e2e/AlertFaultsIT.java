@@ -198,7 +198,7 @@ class AlertFaultsIT {
         cluster.start(daemons);
         record(
                 "RaftdDiskFillsUp",
-                () -> system("mount", "-o", "remount,size=400m", disk().toString()),
+                () -> system("mount", "-o", "remount,size=60m", disk().toString()),
                 () -> system("mount", "-o", "remount,size=1g", disk().toString()));
     }
 

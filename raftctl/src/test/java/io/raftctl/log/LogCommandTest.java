@@ -210,7 +210,8 @@ class LogCommandTest {
                         "commitIndex",
                         "appliedIndex",
                         "logBytes",
-                        "segments");
+                        "segments",
+                        "disk");
     }
 
     @Test

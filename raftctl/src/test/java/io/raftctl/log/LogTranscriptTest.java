@@ -5,6 +5,7 @@ import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.GoldenTranscript;
 import io.raftctl.offline.SampleLog;
+import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
@@ -52,6 +53,11 @@ class LogTranscriptTest {
                 .setCommitIndex(8)
                 .setAppliedIndex(8)
                 .setLogBytes(64 << 20)
+                .setDiskUsage(DiskUsage.newBuilder()
+                        .setLog(share(64, 800))
+                        .setSnapshots(share(10, 20))
+                        .setHistory(share(30, 216))
+                        .setArchive(share(300, 520)))
                 .addSegments(LogStatsResult.Segment.newBuilder()
                         .setFile(FILE)
                         .setFirstIndex(1)
@@ -108,5 +114,9 @@ class LogTranscriptTest {
             file.seek(offset);
             file.writeInt(-1);
         }
+    }
+
+    private static DiskUsage.Share.Builder share(long mib, long limitMib) {
+        return DiskUsage.Share.newBuilder().setBytes(mib << 20).setLimitBytes(limitMib << 20);
     }
 }

@@ -165,8 +165,7 @@ public enum Setting {
             "1024GiB",
             "The size limit of the files that --keep-log keeps. By default, it is four snapshots"
                     + " plus 8GiB, at most a quarter of the disk space that they could have, and at"
-                    + " least 1GiB. The node also deletes them to leave 512MiB and room for two"
-                    + " snapshots free on the disk."),
+                    + " least 1GiB. When the disk runs short, these files are the first to go."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_TXN_OPS(
             "COUNT",
@@ -192,7 +191,7 @@ public enum Setting {
             "0",
             "720h",
             "How long to keep changes for watches and for reads at an old revision, as far as"
-                    + " there is room. The history may use a quarter of the free disk space, up to"
+                    + " there is room. The history may use a quarter of the spare disk space, up to"
                     + " 8 GiB. The leader's value applies."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(

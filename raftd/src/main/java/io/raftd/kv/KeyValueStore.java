@@ -376,6 +376,15 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
+    public long storedBytes() {
+        long changes = keys.history().hasLedger() ? keys.history().bytes() : 0;
+        return reservedBytes()
+                - keys.table().bytes()
+                + StateCodec.itemBytes(keys.table())
+                + changes;
+    }
+
+    @Override
     public long sessionBytes() {
         return sessions.bytes();
     }

@@ -25,6 +25,8 @@ enum Metric {
     RAFTD_REQUESTS_TOTAL("The answered client requests."),
     RAFTD_REQUEST_SECONDS("The time from the arrival of a request to its answer."),
     RAFTD_DISK_FREE_BYTES("The free space on the disk of the data directory."),
+    RAFTD_DISK_NEEDED_BYTES("The free space below which the disk is low."),
+    RAFTD_DISK_ROOM_BYTES("The free space plus what the node's own files take."),
     RAFTD_LOG_BYTES("The size of the log on disk."),
     RAFTD_ARCHIVE_BYTES("The size of the older snapshots and log segments that are kept."),
     RAFTD_ARCHIVE_REACH_SECONDS("How far back a backup from this node can go."),

@@ -1,6 +1,7 @@
 package io.raftd.monitoring;
 
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.metrics.RequestMeter;
@@ -120,6 +121,12 @@ final class NodeMetrics {
     private void storage() {
         out.histogram(Metric.RAFTD_FSYNC_SECONDS, sample.totals().fsyncs());
         out.gauge(Metric.RAFTD_DISK_FREE_BYTES, status.getDiskFreeBytes());
+        out.gauge(Metric.RAFTD_DISK_NEEDED_BYTES, DiskHeadroom.of(status).neededBytes());
+        out.gauge(
+                Metric.RAFTD_DISK_ROOM_BYTES,
+                status.hasDiskUsage()
+                        ? status.getDiskUsage().getRoomBytes()
+                        : status.getDiskFreeBytes());
         out.gauge(Metric.RAFTD_LOG_BYTES, status.getLogBytes());
         ArchiveUsage archive = status.getArchive();
         out.gauge(Metric.RAFTD_ARCHIVE_BYTES, archive.getBytes());

@@ -17,6 +17,7 @@ final class Cluster {
     final StateLimit limit;
     final FeatureLevelRaiser levelRaiser;
     final Upkeep upkeep;
+    final DiskPressure pressure;
     final PendingRequests requests;
     final SnapshotCoordinator snapshots;
     final InstallRequests installs;
@@ -52,8 +53,9 @@ final class Cluster {
         limit = new StateLimit(raft, machine, options.state(), capabilities::lowestLimit);
         levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
         upkeep = new Upkeep(raft, machine, limit, levelRaiser);
+        pressure = new DiskPressure(ports.storage(), raft, machine);
         requests = new PendingRequests(
-                raft, machine, ports.storage(), options.inboxBytes(), limit, levelRaiser, health);
+                raft, machine, pressure, options.inboxBytes(), limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         installs = new InstallRequests(raft, capabilities, snapshots, requests::notLeader);
         autopilot = new Autopilot(

@@ -240,7 +240,7 @@ public final class Node {
         diskWatch.advance(now);
         if (cluster != null) {
             cluster.raft.advance(now, wallMillis);
-            cluster.raft.diskSpace().report(ports.storage().isFull());
+            cluster.pressure.advance(now, cluster.snapshots);
         }
         for (Input next = inbox.poll(); next != null; next = inbox.poll()) {
             take(next);

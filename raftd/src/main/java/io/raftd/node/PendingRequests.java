@@ -5,7 +5,6 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine.Result;
-import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
 import io.raftd.raft.TransferOutcome;
 import io.raftd.raft.model.Entry;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingRequests {
     private final Raft raft;
     private final AppliedState machine;
-    private final Storage storage;
+    private final DiskPressure disk;
     private final long maxUndurableBytes;
     private final StateLimit limit;
     private final WorkLimit work = new WorkLimit();
@@ -74,14 +73,14 @@ final class PendingRequests {
     PendingRequests(
             Raft raft,
             AppliedState machine,
-            Storage storage,
+            DiskPressure disk,
             long maxUndurableBytes,
             StateLimit limit,
             FeatureLevelRaiser levelRaiser,
             MemberHealth health) {
         this.raft = raft;
         this.machine = machine;
-        this.storage = storage;
+        this.disk = disk;
         this.maxUndurableBytes = maxUndurableBytes;
         this.limit = limit;
         this.levelRaiser = levelRaiser;
@@ -131,8 +130,12 @@ final class PendingRequests {
                     "earlier transactions over many keys are still being applied");
             return;
         }
-        if (!storage.reserve(raft.undurableBytes() + collectedBytes, request.bytes())) {
-            refuse(request, Reason.NO_SPACE, noSpace(List.of(raft.self())));
+        if (!disk.reserve(raft.undurableBytes() + collectedBytes, request.bytes())) {
+            if (disk.isFull()) {
+                refuse(request, Reason.NO_SPACE, noSpace(List.of(raft.self())));
+            } else {
+                refuse(request, Reason.BUSY, "the leader is making room on its disk");
+            }
             return;
         }
         Refusal full = limit.refusal(request, bytes, proposed.size() + commands.size());

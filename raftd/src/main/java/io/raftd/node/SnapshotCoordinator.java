@@ -76,6 +76,7 @@ final class SnapshotCoordinator {
     private @Nullable Long failedAt;
 
     private long installedIndex;
+    private long requiredIndex;
 
     /** An immutable view of the state that will be written as a snapshot. */
     private record View(SnapshotPoint point, StateMachine.View state) {}
@@ -144,6 +145,16 @@ final class SnapshotCoordinator {
     /** Queues a request for a snapshot. The newest snapshot is reused if it is still up to date. */
     void take(TakeSnapshot request) {
         waiting.add(request, turnAt);
+    }
+
+    /** Asks for a snapshot that includes an index, in place of the last call's. 0 asks for none. */
+    void require(long index) {
+        requiredIndex = index;
+    }
+
+    /** Gives up the older snapshots that clients are reading. */
+    void unpin() {
+        pins.clear();
     }
 
     /** Reads part of a snapshot for a client. */
@@ -241,9 +252,12 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** Returns whether a damaged snapshot or a forced install calls for a new snapshot. */
+    /** Returns whether damage, a forced install or lack of room calls for a new snapshot. */
     private boolean isOwed(@Nullable Snapshot newest) {
         long index = raft.snapshotOwed();
+        if (index == 0 && requiredIndex > (newest == null ? 0 : newest.index())) {
+            index = requiredIndex;
+        }
         return (damage.covers(newest) || index > 0 && machine.applied() >= index)
                 && recentFailure() == null;
     }

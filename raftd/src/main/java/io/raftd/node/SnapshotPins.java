@@ -45,6 +45,10 @@ final class SnapshotPins {
         return pinned;
     }
 
+    void clear() {
+        pins.clear();
+    }
+
     private void expire(long now) {
         pins.removeIf(pin -> now - pin.end >= 0);
     }

@@ -5,7 +5,8 @@ package io.raftd.node;
  * last snapshot. It takes a new snapshot when either threshold is reached.
  *
  * <p>Once a snapshot is larger than 256 MiB, both thresholds grow in proportion to its size.
- * Writing snapshots thus stays a fixed share of the work.
+ * Writing snapshots thus stays a fixed share of the work. On a small disk, {@link DiskPressure}
+ * asks for a snapshot earlier.
  *
  * @param logBytes the threshold for the total size of those entries
  * @param entries the threshold for the number of those entries

@@ -89,7 +89,8 @@ final class StatusReader {
                         c.machine.digestIndex(),
                         raft.clusterTimeMs(),
                         c.limit.size()),
-                new NodeStatus.Alarms(storage.isFull(), raft.hasDiverged(), disk.stalledMs(), null),
+                new NodeStatus.Alarms(
+                        c.pressure.isFull(), raft.hasDiverged(), disk.stalledMs(), null),
                 new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()),
                 lifecycle(c.autopilot.tasks(), ""));
     }

@@ -283,6 +283,13 @@ public final class Raft {
         log.compact(Math.min(first, log.durable() + 1));
     }
 
+    /** Drops the entries before an index as far as the snapshot allows, whoever needs them. */
+    public void compactBefore(long index) {
+        if (snapshot != null) {
+            log.compact(Math.min(index, Math.min(snapshot.index(), log.durable() + 1)));
+        }
+    }
+
     /** Delivers a requested snapshot chunk, or null if the snapshot no longer exists. */
     public void chunkRead(Ready.ChunkRead wanted, byte @Nullable [] bytes) {
         if (role instanceof Leader l) {

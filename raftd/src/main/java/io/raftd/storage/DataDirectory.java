@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
@@ -20,6 +21,7 @@ import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskRoom;
+import io.raftd.storage.file.DiskSurvey;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.CommitHint;
@@ -127,7 +129,10 @@ public final class DataDirectory implements Storage {
         this.hint = CommitHint.open(disk);
         this.identity = identity;
         this.archive = new ArchiveDirectory(
-                files, options.retention, () -> snapshots.hasLackedRoom() || isFull());
+                files,
+                options.retention,
+                room.survey(),
+                () -> snapshots.hasLackedRoom() || isFull());
         snapshots.archive(options.retention.isOn());
     }
 
@@ -293,6 +298,7 @@ public final class DataDirectory implements Storage {
     public void persist(List<Write> writes) {
         disk.check();
         SegmentedLog into = formed();
+        into.limitSegments(room.survey().plan().segmentLimit());
         HardStateFile file = Objects.requireNonNull(hardState);
         HardState newest = null;
         @Nullable Snapshot reset = null;
@@ -452,6 +458,11 @@ public final class DataDirectory implements Storage {
         return snapshots.writtenBytes();
     }
 
+    /** Returns what measures the disk. Pruning the {@link #archive} makes it do so. */
+    public DiskSurvey survey() {
+        return room.survey();
+    }
+
     /** Returns the archive, which needs a thread of its own. */
     public Archive archive() {
         return archive;
@@ -474,9 +485,21 @@ public final class DataDirectory implements Storage {
         return Objects.requireNonNull(stats).indexBefore(index, bytes);
     }
 
+    @Override
+    public long cutFor(long bytes) {
+        return Objects.requireNonNull(stats).cutFor(bytes);
+    }
+
+    @Override
+    public DiskPlan plan(long snapshotBytes) {
+        room.survey().expectOwn(snapshotBytes);
+        return room.survey().plan();
+    }
+
     /** Publishes the log's usage. Some of its space is kept for {@link FsyncMark}s. */
     private void measured(LogUsage usage) {
         stats = usage;
+        room.survey().observe(usage.freeBytes());
         room.measured(usage.reserved() - MARKS, usage.full() ? 0 : usage.freeBytes());
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.trace;
 
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.model.Entry;
@@ -82,6 +83,16 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     @Override
     public long indexBefore(long index, long bytes) {
         return storage.indexBefore(index, bytes);
+    }
+
+    @Override
+    public long cutFor(long bytes) {
+        return storage.cutFor(bytes);
+    }
+
+    @Override
+    public DiskPlan plan(long snapshotBytes) {
+        return storage.plan(snapshotBytes);
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.MvccCommand.Compact;
+import io.raftd.kv.command.MvccCommand.TrimHistory;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
@@ -35,6 +37,7 @@ class HistoryPolicyTest {
     private int level = 3;
     private int chores;
     private int neededLevel;
+    private long trimmedTo;
 
     HistoryPolicyTest() {
         store.apply(log.raise());
@@ -58,6 +61,10 @@ class HistoryPolicyTest {
         StateMachine.Chore due = store.upkeep(log.timeMs, maxState, level);
         if (due != null) {
             chores++;
+            byte[] bytes = due.command();
+            if (CommandCodec.decode(bytes, 0, bytes.length).command() instanceof TrimHistory trim) {
+                trimmedTo = trim.revision();
+            }
             neededLevel = Math.max(neededLevel, due.featureLevel());
             store.apply(log.entry(EntryType.COMMAND, due.command()));
             assertThat(store.upkeep(log.timeMs, maxState, level)).isNull();
@@ -188,5 +195,19 @@ class HistoryPolicyTest {
         disk.limit(1024 * MIB);
         store.checkFiles();
         assertThat(isShort()).isFalse();
+    }
+
+    @Test
+    void leaderWithASmallDiskTrimsByTimeAlone() {
+        level = 4;
+        disk.limit(8 * MIB);
+        long oldest = totals().oldest();
+        write(9 * MINUTE, 10_000);
+        assertThat(reachMs()).isLessThan(2 * MINUTE);
+        assertThat(trimmedTo).isEqualTo(oldest);
+
+        write(20 * MINUTE, 10_000);
+        long keptSeconds = totals().revision() - trimmedTo;
+        assertThat(keptSeconds).isBetween(600L, 1200L);
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
@@ -124,6 +125,16 @@ final class ManualPorts {
         @Override
         public long indexBefore(long index, long bytes) {
             return 0;
+        }
+
+        @Override
+        public long cutFor(long bytes) {
+            return 0;
+        }
+
+        @Override
+        public DiskPlan plan(long snapshotBytes) {
+            return DiskPlan.UNMEASURED;
         }
 
         @Override

@@ -23,10 +23,12 @@ import io.raftd.storage.CrashableFiles;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
+import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.snapshot.SnapshotReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -430,5 +432,97 @@ class SnapshotInputsTest {
         settle();
         assertThat(accepted.values).hasSize(1);
         assertThat(snapshot.refusal().message()).contains("no space");
+    }
+
+    private void prune() throws IOException {
+        opened.storage().archive().prune(0);
+    }
+
+    private Answers<StateMachine.Result> propose(int bytes) {
+        Answers<StateMachine.Result> answers = new Answers<>();
+        node.offer(new Input.Propose(put(bytes), answers));
+        settleForeground();
+        return answers;
+    }
+
+    private void store(String file, int bytes) throws IOException {
+        files.createDirectory(file.substring(0, file.indexOf('/')));
+        files.create(file);
+        files.write(file, 0, ByteBuffer.allocate(bytes));
+    }
+
+    @Test
+    void smallDiskGetsEarlySnapshotsThatFreeItsLog() throws IOException {
+        files.limit(2_000_000);
+        for (int i = 0; i < 100; i++) {
+            prune();
+            assertThat(propose(200_000).values).as("write %d", i).hasSize(1);
+            settle();
+        }
+    }
+
+    @Test
+    void fullDiskIsNoAlarmWhileTheArchiveGivesWay() throws IOException {
+        store(ArchivedFiles.segment(7, 8), 2_000_000);
+        opened.storage().survey().measure(files);
+        files.limit(files.used());
+        write(1000);
+        assertThat(propose(100_000).refusal().reason()).isEqualTo(Reason.BUSY);
+        assertThat(node.status().alarms().full()).isFalse();
+
+        prune();
+        now += SECOND / 5;
+        settle();
+        assertThat(propose(100_000).values).hasSize(1);
+    }
+
+    @Test
+    void fullDiskIsAnAlarmIfTheArchiveFailsToGiveWay() throws IOException {
+        store(ArchivedFiles.segment(7, 8), 2_000_000);
+        opened.storage().survey().measure(files);
+        files.limit(files.used());
+        write(1000);
+        write(100_000);
+        now += DiskPressure.GRACE;
+        assertThat(propose(100_000).refusal().reason()).isEqualTo(Reason.NO_SPACE);
+        assertThat(node.status().alarms().full()).isTrue();
+    }
+
+    @Test
+    void entriesLeaveTheRoomOfASnapshotInProgress() throws IOException {
+        write(500_000);
+        turn();
+        files.limit(files.used() + 900_000);
+        prune();
+        opened.storage().idle();
+        List<Boolean> accepted = new ArrayList<>();
+        files.watch((operation, file) -> {
+            if (operation.equals("create") && file.endsWith(".snap.tmp")) {
+                accepted.add(opened.storage().reserve(0, 500_000));
+            }
+        });
+        taken();
+        assertThat(accepted).containsExactly(false);
+        assertThat(opened.storage().isFull()).isFalse();
+    }
+
+    @Test
+    void pinnedAndDamagedFilesGoOnlyIfTheyMakeTheDiskLow() throws IOException {
+        store("damaged/old.log", 1 << 20);
+        Snapshot pinned = taken();
+        read(pinned, 0, 1);
+        write(1);
+        taken();
+        files.limit(66 << 20);
+        prune();
+        settle();
+        assertThat(files.list("damaged")).hasSize(1);
+        assertThat(files.list("snapshots")).hasSize(2);
+
+        files.limit(65 << 20);
+        prune();
+        settle();
+        assertThat(files.list("damaged")).isEmpty();
+        assertThat(files.list("snapshots")).hasSize(1);
     }
 }

@@ -22,7 +22,6 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.archive.ArchiveDirectory;
-import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.journal.JournalReader;
 import io.raftd.storage.offline.OfflineReplica;
@@ -120,7 +119,7 @@ class StoredDirectoriesTest {
         try (DiskFiles files = DiskFiles.openToRead(node.data())) {
             OfflineReplica stored = OfflineReplica.read(files);
             assertThat(stored.firstIndex()).isGreaterThan(index);
-            Archive archive = new ArchiveDirectory(files, Retention.NONE, () -> false);
+            Archive archive = new ArchiveDirectory(files);
             long base = archive.reach(stored.committedIndex()).bases().get(0).index();
             var snapshot = new ByteArrayInputStream(archive.snapshot(base, 0, PAGE));
             StateMachine machine = new SnapshotReader(snapshot).load(new KeyValueStore());

@@ -19,6 +19,7 @@ import io.raftd.node.FeatureLevels;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -57,7 +58,6 @@ import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.CrashableFiles;
 import io.raftd.storage.archive.ArchiveDirectory;
-import io.raftd.storage.archive.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -165,9 +165,7 @@ final class ServerFixture {
                 new EventJournal(
                         N1, journal, writes::add, Runnable::run, System::currentTimeMillis),
                 new ArchiveRequests(
-                        new ArchiveDirectory(new CrashableFiles(), Retention.NONE, () -> false),
-                        Runnable::run,
-                        Runnable::run),
+                        new ArchiveDirectory(new CrashableFiles()), Runnable::run, Runnable::run),
                 this::moved,
                 new Passwords(new LoginQueue(Runnable::run, (action, ms) -> action.run())),
                 new RequestLimits(MAX_REQUEST),
@@ -318,6 +316,11 @@ final class ServerFixture {
         @Override
         public long diskFreeBytes() {
             return 99;
+        }
+
+        @Override
+        public DiskPlan diskPlan() {
+            return DiskPlan.UNMEASURED;
         }
 
         @Override

@@ -35,6 +35,8 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.offline.LogRebuild;
 import io.raftd.work.Quota;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -192,6 +194,17 @@ final class Incarnation {
 
     void prioritize(int priority) {
         node.prioritize(priority);
+    }
+
+    /**
+     * Stands in for the archive's thread, which keeps the daemon's plan for the disk up to date.
+     */
+    private void surveyDisk() {
+        try {
+            storage.survey().refresh(machine.files());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static List<Entry> read(DataDirectory.Opened opened) {
@@ -429,6 +442,7 @@ final class Incarnation {
             return;
         }
         noteDiskFault();
+        surveyDisk();
 
         try {
             node.turn(localNow(), machine.wallTimeMs());

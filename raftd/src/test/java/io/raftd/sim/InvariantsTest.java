@@ -15,6 +15,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.Peer;
 import io.raftd.node.NodeStatus.PendingWork;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine.Result;
@@ -141,6 +142,16 @@ class InvariantsTest {
         @Override
         public long indexBefore(long index, long bytes) {
             return 0;
+        }
+
+        @Override
+        public long cutFor(long bytes) {
+            return 0;
+        }
+
+        @Override
+        public DiskPlan plan(long snapshotBytes) {
+            return DiskPlan.UNMEASURED;
         }
 
         @Override

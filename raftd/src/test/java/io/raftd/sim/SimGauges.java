@@ -1,6 +1,7 @@
 package io.raftd.sim;
 
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
@@ -51,6 +52,11 @@ record SimGauges(
     @Override
     public long diskFreeBytes() {
         return storage.stats() == null ? 0 : storage.stats().freeBytes();
+    }
+
+    @Override
+    public DiskPlan diskPlan() {
+        return storage.stats() == null ? DiskPlan.UNMEASURED : storage.survey().plan();
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.storage.DataDirectory.Opened;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,22 @@ class FullDiskTest {
                 .hasMessageEndingWith("no space left; next: free some space, then start again");
         assertThat(failure(() -> d.storage().read(1, 1))).isSameAs(first);
         assertThat(all(open(d.files.killed()))).isEqualTo(d.log);
+        assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
+    }
+
+    @Test
+    void acceptedEntriesDisplaceTheArchiveAndThenTheOldestHistory() throws IOException {
+        d.files.createDirectory("archive");
+        d.files.createDirectory("history");
+        for (String file : List.of(
+                "archive/1.log", "history/1.history", "history/2.history", "history/3.history")) {
+            d.files.create(file);
+            d.files.write(file, 0, ByteBuffer.allocate(120_000));
+        }
+        d.files.limit(d.files.used());
+        d.append(1, 200_000);
+        assertThat(d.files.list("archive")).isEmpty();
+        assertThat(d.files.list("history")).containsExactly("2.history", "3.history");
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 

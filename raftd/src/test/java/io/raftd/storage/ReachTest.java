@@ -11,6 +11,7 @@ import io.raftd.raft.model.EntryType;
 import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DiskSurvey;
 import io.raftd.storage.log.SegmentHeader;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,6 +37,7 @@ class ReachTest {
 
     private final SparseFiles disk = new SparseFiles();
     private final Deque<SegmentHeader> segments = new ArrayDeque<>();
+    private final DiskSurvey survey = new DiskSurvey();
     private Archive archive = start();
     private Entry last = GENESIS;
     private long nowMs = GENESIS.wallTimeMs();
@@ -54,12 +56,14 @@ class ReachTest {
     private boolean warned;
 
     private Archive start() {
-        return new ArchiveDirectory(disk, new Retention(Duration.ofDays(1), 0), () -> false);
+        return new ArchiveDirectory(
+                disk, new Retention(Duration.ofDays(1), 0), survey, () -> false);
     }
 
     /** Sets up a node that has just joined, and has received a snapshot. */
     private void join(long state, long writes, long freeBytes) throws IOException {
         stateBytes = state;
+        survey.expectOwn(state);
         writesPerSecond = writes;
         beginSegment();
         takeSnapshot();

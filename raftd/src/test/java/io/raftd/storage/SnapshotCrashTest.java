@@ -494,7 +494,7 @@ class SnapshotCrashTest {
      */
     private static long checkReach(CrashableFiles image, Scenario scenario, String when)
             throws IOException {
-        Archive archive = new ArchiveDirectory(image, Retention.NONE, () -> false);
+        Archive archive = new ArchiveDirectory(image);
         Archive.Reach reach = archive.reach(0);
         Entry last = null;
         for (long next = reach.firstIndex(); next <= reach.lastIndex(); next++) {

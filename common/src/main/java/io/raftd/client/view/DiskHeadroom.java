@@ -6,13 +6,16 @@ import io.raftd.text.Phrases;
 /** The free space on a node's disk, and how much free space the node should have. */
 public record DiskHeadroom(long freeBytes, long neededBytes) {
     /**
-     * The space for new entries and a snapshot's temporary file. A node needs this much in addition
-     * to the size of its log. By default, the log grows by 256 MiB between snapshots.
+     * What a node of 1.1.0 or earlier needs in addition to the size of its log. Later nodes report
+     * what they need.
      */
     public static final long SPARE_BYTES = 512L << 20;
 
     public static DiskHeadroom of(Status node) {
-        return new DiskHeadroom(node.getDiskFreeBytes(), node.getLogBytes() + SPARE_BYTES);
+        long needed = node.hasDiskUsage()
+                ? node.getDiskUsage().getNeededBytes()
+                : node.getLogBytes() + SPARE_BYTES;
+        return new DiskHeadroom(node.getDiskFreeBytes(), needed);
     }
 
     /**
@@ -20,7 +23,7 @@ public record DiskHeadroom(long freeBytes, long neededBytes) {
      * space are 0, the node has not reported them, and the result is false.
      */
     public boolean isLow() {
-        return freeBytes < neededBytes && (freeBytes > 0 || neededBytes > SPARE_BYTES);
+        return freeBytes < neededBytes && (freeBytes > 0 || neededBytes != SPARE_BYTES);
     }
 
     Reason reason(String node) {

@@ -124,8 +124,7 @@ final class NodeDetails {
         put(
                 "Disk",
                 s -> node.disk() + " free, needs "
-                        + Text.size(DiskHeadroom.of(s).neededBytes()) + " (its log, plus "
-                        + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")");
+                        + Text.size(DiskHeadroom.of(s).neededBytes()));
         put(
                 "Quota",
                 s -> s.getStateLimit() == 0

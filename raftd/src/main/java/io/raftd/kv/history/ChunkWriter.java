@@ -3,6 +3,7 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.files.FileProblem;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Worker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * chunks wait for the next {@link #check}.
  */
 final class ChunkWriter {
-    /** The most that a history takes on any disk, because a start may have to read all of it. */
-    private static final long MAX_BYTES = 8L << 30;
-
     private final HistorySpace space;
     private final Runnable progress;
     private final ArrayDeque<Chunk> unwritten = new ArrayDeque<>();
@@ -26,7 +24,7 @@ final class ChunkWriter {
     private long written;
     private long deleted;
     private long obsolete;
-    private long allowance = MAX_BYTES;
+    private long allowance = DiskPlan.MAX_HISTORY_BYTES;
     private boolean busy;
     private boolean failing;
     private @Nullable Runnable closed;
@@ -34,7 +32,7 @@ final class ChunkWriter {
     /** Only the running job uses this. */
     private @Nullable ByteBuffer buffer;
 
-    private record Outcome(long freeBytes, @Nullable IOException failure) {}
+    private record Outcome(long allowance, @Nullable IOException failure) {}
 
     /** Continues files that end at a position. {@code progress} runs after each job. */
     ChunkWriter(HistorySpace space, long end, Runnable progress) {
@@ -60,7 +58,7 @@ final class ChunkWriter {
         return failing;
     }
 
-    /** Returns the history's share of the disk: a quarter of what would be free without it. */
+    /** Returns the history's share of the disk. */
     long allowance() {
         return allowance;
     }
@@ -107,8 +105,7 @@ final class ChunkWriter {
                         deleted = start;
                         skipTo(end);
                     }
-                    long share = outcome.freeBytes / 4 + (written - start) / 4;
-                    allowance = Math.max(space.bufferBytes(), Math.min(MAX_BYTES, share));
+                    allowance = Math.max(space.bufferBytes(), outcome.allowance);
                     finish(outcome.failure);
                 },
                 this::finish);
@@ -140,7 +137,7 @@ final class ChunkWriter {
         } catch (IOException e) {
             failure = e;
         }
-        return new Outcome(space.files().freeBytes(), failure);
+        return new Outcome(space.files().allowance(), failure);
     }
 
     private void store(List<RecordedChange> changes) throws IOException {

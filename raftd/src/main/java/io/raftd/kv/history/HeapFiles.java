@@ -11,8 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Holds a history in the heap, for programs that replay a log and must not write to its disk. */
 final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
-    /** The size of the disk that this stands for. */
-    private static final long CAPACITY = 256 << 20;
+    private static final long ALLOWANCE = 64 << 20;
 
     private final NavigableMap<Long, byte[]> writes = new ConcurrentSkipListMap<>();
 
@@ -63,10 +62,8 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     }
 
     @Override
-    public long freeBytes() {
-        return writes.isEmpty()
-                ? CAPACITY
-                : Math.max(0, CAPACITY - writes.lastKey() + writes.firstKey());
+    public long allowance() {
+        return ALLOWANCE;
     }
 
     @Override

@@ -60,6 +60,9 @@ public final class History {
     /** The {@link #limit} when a change was last pushed out. */
     private long squeezedLimit;
 
+    /** A chunk that this node had no room for, and that other nodes may still keep. */
+    private @Nullable Chunk evicted;
+
     /** The revision of the last {@link #compact}. Snapshots do not record it. */
     private long compacted;
 
@@ -109,6 +112,7 @@ public final class History {
         oldestReadable = newOldest;
         firstChanged = revision + 1;
         compacted = 0;
+        evicted = null;
         squeezedMs = Long.MIN_VALUE;
         tombstones.forgetThrough(newest, 0);
         log.seal();
@@ -140,9 +144,9 @@ public final class History {
         return ledger;
     }
 
-    /** Returns the size limit: that of the ledger, or else what the leader keeps on such a disk. */
+    /** Returns the size limit: that of the ledger, or else the share of this node's disk. */
     public long limit() {
-        return ledger != null ? ledger.limit() : started ? log.writer.allowance() / 4 * 3 : 0;
+        return ledger != null ? ledger.limit() : started ? log.writer.allowance() : 0;
     }
 
     public long oldest() {
@@ -207,6 +211,12 @@ public final class History {
      */
     long squeezedMs() {
         return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
+    }
+
+    /** Returns a chunk that this node has dropped ahead of the cluster, or null. */
+    @Nullable
+    Chunk evicted() {
+        return evicted != null && evicted.lastRevision > oldest ? evicted : null;
     }
 
     public long digest() {
@@ -407,6 +417,9 @@ public final class History {
         if (excess > 0) {
             squeezedMs = Math.max(squeezedMs, log.chunks().get(excess - 1).lastTimeMs);
             squeezedLimit = limit();
+            if (evicted() == null) {
+                evicted = log.chunks().get(excess - 1);
+            }
             drop(excess);
         }
     }

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * log so that all replicas drop the same changes. Older changes stay while they take less than an
  * eighth of the state limit, or 64 MiB if that is less.
  *
- * <p>From feature level 4 on, the leader names the oldest revision, and its disk is the limit.
- * Below, it sets the limit of the {@link Ledger}. An earlier release may have to hold that much in
- * its heap, so it is at most that eighth plus half of what the state leaves unused.
+ * <p>From feature level 4 on, the leader names the oldest revision by time alone, and each node
+ * fits its own disk. Below, it sets the limit of the {@link Ledger}, which every snapshot contains
+ * and so must fit its disk. An earlier release may have to hold that much in its heap, so it is at
+ * most that eighth plus half of what the state leaves unused.
  *
  * @param windowMs for how long changes are kept, if there is room
  */
@@ -29,7 +30,9 @@ public record HistoryPolicy(long windowMs) {
         long recent = history.log.revisionAfter(nowMs - windowMs);
         Ledger ledger = history.ledger();
         if (ledger == null) {
-            return trim(history, recent, least);
+            long oldest = Math.max(
+                    oldestKept(history, recent, least), oldestEvicted(history, nowMs, least));
+            return oldest > history.oldest() ? new MvccCommand.TrimHistory(oldest) : null;
         }
         // A small history does no harm in a snapshot, and is no reason to raise the level. But it
         // may be small only because a single revision exceeds its limit.
@@ -62,15 +65,23 @@ public record HistoryPolicy(long windowMs) {
         return least + Math.max(0, bytes - least) / step * step;
     }
 
-    /** Trims in steps, so that the commands are a tiny part of the log. */
-    private static @Nullable MvccCommand trim(History history, long recent, long least) {
+    /** Returns the revision to trim to, or 0. It moves in steps, so that the commands are few. */
+    private static long oldestKept(History history, long recent, long least) {
         ChangeLog log = history.log;
-        long wanted = Math.min(history.limit(), Math.max(least, history.bytesFrom(recent)));
-        if (history.bytes() <= wanted + Math.min(least, wanted) / 4) {
-            return null;
-        }
-        long oldest = log.chunks().get(log.chunkAt(log.end() - wanted)).firstRevision;
-        return oldest > history.oldest() ? new MvccCommand.TrimHistory(oldest) : null;
+        long wanted = Math.max(least, history.bytesFrom(recent));
+        return history.bytes() <= wanted + least / 4
+                ? 0
+                : log.chunks().get(log.chunkAt(log.end() - wanted)).firstRevision;
+    }
+
+    /** Does the same for a leader whose disk holds less than the window, about once per window. */
+    private long oldestEvicted(History history, long nowMs, long least) {
+        Chunk gone = history.evicted();
+        return gone != null
+                        && gone.lastTimeMs <= nowMs - windowMs
+                        && history.end() - gone.end >= least
+                ? gone.lastRevision
+                : 0;
     }
 
     /** Returns until which cluster time the history is too short for want of room, or 0. */

@@ -75,8 +75,8 @@ public interface Archive {
     List<ClockRun> clockRuns(Reach reach) throws IOException;
 
     /**
-     * Deletes the files that are too old, or for which there is no room. Those that a replay is
-     * reading stay for a limited time.
+     * Measures the disk, and deletes the files that are too old, or for which there is no room.
+     * Those that a replay is reading stay for a limited time.
      */
     void prune(long wallTimeMs) throws IOException;
 

@@ -52,8 +52,8 @@ public interface HistoryFiles {
         public static final Extent NONE = new Extent(0, 0, 0, true);
     }
 
-    /** Returns the free space of the disk. */
-    long freeBytes() throws IOException;
+    /** Returns how many bytes the history may take. */
+    long allowance() throws IOException;
 
     Input open();
 

@@ -74,6 +74,11 @@ public interface StateMachine {
         return heapBytes();
     }
 
+    /** Estimates the size of a snapshot of the state. The estimate is cheap to get. */
+    default long storedBytes() {
+        return reservedBytes();
+    }
+
     /** Returns the part of {@link #heapBytes} that client sessions use. */
     default long sessionBytes() {
         return 0;

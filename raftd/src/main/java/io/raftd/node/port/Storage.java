@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the log and the hard state (term and vote) of one node.
  *
- * <p>All methods except {@link #isFull}, {@link #reserve}, {@link #indexBefore} and {@link #close}
- * run on the disk thread, one call at a time, and may block. A failed write or fsync throws
- * {@link StorageFailure}. The storage must not be used after such a failure.
+ * <p>All methods except {@link #close} and those that never block run on the disk thread, one call
+ * at a time, and may block. A failed write or fsync throws {@link StorageFailure}. The storage must
+ * not be used after such a failure.
  */
 public interface Storage extends AutoCloseable {
     /**
@@ -88,7 +88,8 @@ public interface Storage extends AutoCloseable {
     /**
      * Sets disk space aside for the entries that are not durable yet, in place of the last call's.
      * Returns whether {@code more} bytes fit beside the {@code pending} ones, which were accepted
-     * earlier. If not, the disk counts as full until they would. This method never blocks.
+     * earlier. If not, the disk counts as full until they would, unless they only have to wait for
+     * a snapshot. This method never blocks.
      */
     boolean reserve(long pending, long more);
 
@@ -97,6 +98,18 @@ public interface Storage extends AutoCloseable {
      * to {@code index}, or 0 if the log is too short. This method never blocks.
      */
     long indexBefore(long index, long bytes);
+
+    /**
+     * Returns the index before which the log must be compacted to take at most {@code bytes}, or as
+     * little as it can. Returns 0 if there is nothing to compact. This method never blocks.
+     */
+    long cutFor(long bytes);
+
+    /**
+     * Returns the latest plan for the disk, and notes the size of a snapshot of the current state
+     * for the next one. This method never blocks.
+     */
+    DiskPlan plan(long snapshotBytes);
 
     /** Records in the log that the last batch of writes was fsynced, and releases the directory. */
     @Override

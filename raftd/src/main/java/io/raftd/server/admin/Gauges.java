@@ -1,6 +1,7 @@
 package io.raftd.server.admin;
 
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
@@ -26,6 +27,9 @@ public interface Gauges {
     List<LogFile> logFiles();
 
     long diskFreeBytes();
+
+    /** Returns the latest plan for the disk, which may be {@link DiskPlan#UNMEASURED}. */
+    DiskPlan diskPlan();
 
     /** Returns how far back the node reaches, or null if that is unknown. */
     Archive.@Nullable Usage archive();

@@ -77,6 +77,7 @@ public final class LogRequests {
                 .setCommitIndex(log.commitIndex())
                 .setAppliedIndex(log.appliedIndex())
                 .setLogBytes(report.gauges().logBytes());
+        DiskReport.of(report.gauges()).ifPresent(stats::setDiskUsage);
         for (Gauges.LogFile file : report.gauges().logFiles()) {
             stats.addSegmentsBuilder()
                     .setFile(file.name())

@@ -371,6 +371,8 @@ public final class StatusReport {
                         .setAddress(peer.address())
                         .setCause(cause));
         housekeeping.backups().describe(status);
+        DiskReport.of(gauges)
+                .ifPresent(disk -> status.setDiskUsage(disk).setDiskFreeBytes(disk.getFreeBytes()));
         Archive.Usage archive = gauges.archive();
         if (archive != null) {
             status.getArchiveBuilder()

@@ -1,12 +1,15 @@
 package io.raftd.storage.archive;
 
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.archive.Inventory.LogFile;
 import io.raftd.storage.archive.Inventory.StateFile;
 import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DamagedFiles;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DiskSurvey;
 import io.raftd.storage.log.SegmentReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,6 +35,7 @@ public final class ArchiveDirectory implements Archive {
 
     private final DataFiles directory;
     private final Retention retention;
+    private final DiskSurvey survey;
     private final BooleanSupplier lacksRoom;
     private final SegmentReader segments = new SegmentReader();
     private final InventoryReader inventories = new InventoryReader(segments);
@@ -44,12 +48,22 @@ public final class ArchiveDirectory implements Archive {
     private boolean shortened;
     private volatile @Nullable Usage usage;
 
+    /** Uses the directory of a stopped node, which the caller keeps open. */
+    public ArchiveDirectory(DataFiles directory) {
+        this(directory, Retention.NONE, new DiskSurvey(), () -> false);
+    }
+
     /**
      * Uses a directory that the caller keeps open.
      *
      * @param lacksRoom says whether the node has just failed to write for want of space
      */
-    public ArchiveDirectory(DataFiles directory, Retention retention, BooleanSupplier lacksRoom) {
+    public ArchiveDirectory(
+            DataFiles directory,
+            Retention retention,
+            DiskSurvey survey,
+            BooleanSupplier lacksRoom) {
+        this.survey = survey;
         this.directory = directory;
         this.retention = retention;
         this.lacksRoom = lacksRoom;
@@ -159,24 +173,28 @@ public final class ArchiveDirectory implements Archive {
 
     @Override
     public void prune(long wallTimeMs) throws IOException {
-        boolean pressed = lacksRoom.getAsBoolean();
+        DiskPlan disk = survey.measure(directory);
+        // A failed write overrules the plan, because a quota does not show in the free space.
+        long spare = lacksRoom.getAsBoolean() ? 0 : disk.archiveLimit();
         Set<Long> pinned = pins.at(wallTimeMs);
         try {
             usage = with((files, found) -> {
-                // After a failed write, not even the archive's own space counts as available.
-                long freeBytes =
-                        pressed ? -found.archivedBytes(found.snapshots()) : files.freeBytes();
                 Retention.Plan plan = retention.plan(
-                        found, new Retention.Conditions(wallTimeMs, freeBytes, pinned, shortened));
+                        found,
+                        new Retention.Conditions(
+                                wallTimeMs, spare, disk.archiveShare(), pinned, shortened));
                 shortened = plan.shortened();
                 delete(files, plan.expired());
+                if (!disk.keepsSuperseded()) {
+                    DamagedFiles.clear(files);
+                }
                 return plan.usage();
             });
         } catch (IOException | StorageFailure e) {
             usage = null;
             // An unreadable file must not let the archive fill the disk.
             try (DataFiles files = directory.forAnotherThread()) {
-                if (pressed || files.freeBytes() < Retention.RESERVE) {
+                if (disk.used().archive() > spare) {
                     delete(
                             files,
                             files.list(ArchivedFiles.DIRECTORY).stream()
@@ -186,6 +204,7 @@ public final class ArchiveDirectory implements Archive {
             }
             throw e;
         }
+        survey.refresh(directory);
     }
 
     @Override

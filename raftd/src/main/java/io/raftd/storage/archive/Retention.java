@@ -17,9 +17,6 @@ import java.util.Set;
 public record Retention(Duration time, long maxBytes) {
     public static final Retention NONE = new Retention(Duration.ZERO, 0);
 
-    /** The archive leaves this much of the disk free, plus room for two more snapshots. */
-    static final long RESERVE = 512L << 20;
-
     /**
      * One old snapshot would do, but then the whole reach would go with it. So the archive keeps
      * about this many per time and per size limit, and shrinks by one such step at a time.
@@ -28,11 +25,6 @@ public record Retention(Duration time, long maxBytes) {
 
     /** Without a configured limit: the room for the log, beside a snapshot for each step. */
     private static final long LOG_BYTES = 8L << 30;
-
-    /** That limit is at most the disk's room divided by this, but at least {@link #MIN_BYTES}. */
-    private static final int DISK_DIVISOR = 4;
-
-    private static final long MIN_BYTES = 1L << 30;
 
     /**
      * What to do with the files.
@@ -46,11 +38,13 @@ public record Retention(Duration time, long maxBytes) {
     /**
      * The node's situation.
      *
-     * @param freeBytes the free space of the disk
+     * @param spareBytes the most that the disk can spare for the archive
+     * @param shareBytes the most that it takes without a configured limit
      * @param pinned the indexes of the states that stay, with their log, while the disk allows
      * @param shortened what the previous plan said
      */
-    record Conditions(long nowMs, long freeBytes, Set<Long> pinned, boolean shortened) {}
+    record Conditions(
+            long nowMs, long spareBytes, long shareBytes, Set<Long> pinned, boolean shortened) {}
 
     public boolean isOn() {
         return !time.isZero();
@@ -59,9 +53,8 @@ public record Retention(Duration time, long maxBytes) {
     Plan plan(Inventory files, Conditions now) {
         List<StateFile> all = files.snapshots();
         long newestBytes = all.isEmpty() ? 0 : all.get(all.size() - 1).base().bytes();
-        long available = now.freeBytes + files.archivedBytes(all);
-        long spare = isOn() ? Math.max(0, available - RESERVE - 2 * newestBytes) : 0;
-        long room = Math.min(limit(newestBytes, available), spare);
+        long spare = isOn() ? now.spareBytes : 0;
+        long room = Math.min(limit(newestBytes, now.shareBytes), spare);
 
         List<StateFile> kept = spaced(files, room);
         while (kept.size() > 1 && now.nowMs - kept.get(1).timeMs() >= time.toMillis()) {
@@ -87,13 +80,12 @@ public record Retention(Duration time, long maxBytes) {
                         time.toMillis(),
                         files.archivedBytes(staying),
                         room,
-                        room == spare,
+                        room == spare || maxBytes == 0 && room == now.shareBytes,
                         shortened || tooLarge));
     }
 
-    private long limit(long snapshotBytes, long available) {
-        long wanted = Math.min(STEPS * snapshotBytes + LOG_BYTES, available / DISK_DIVISOR);
-        return maxBytes > 0 ? maxBytes : Math.max(MIN_BYTES, wanted);
+    private long limit(long snapshotBytes, long share) {
+        return maxBytes > 0 ? maxBytes : Math.min(STEPS * snapshotBytes + LOG_BYTES, share);
     }
 
     /** Returns the snapshots without the archived ones that follow another too closely. */

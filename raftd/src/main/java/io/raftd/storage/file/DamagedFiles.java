@@ -15,9 +15,7 @@ public final class DamagedFiles {
         String aside = DirectoryLayout.DAMAGED;
         files.createDirectory(aside);
         files.fsyncDirectory("");
-        for (String name : files.list(aside)) {
-            files.delete(aside + "/" + name);
-        }
+        clear(files);
         for (String file : damaged) {
             int slash = file.indexOf('/');
             if (files.list(file.substring(0, slash)).contains(file.substring(slash + 1))) {
@@ -25,6 +23,13 @@ public final class DamagedFiles {
                 files.fsyncDirectory(aside);
                 files.fsyncDirectory(file.substring(0, slash));
             }
+        }
+    }
+
+    /** Deletes the files that were set aside. Two threads may ask for that at once. */
+    public static synchronized void clear(DataFiles files) throws IOException {
+        for (String name : files.list(DirectoryLayout.DAMAGED)) {
+            files.delete(DirectoryLayout.DAMAGED + "/" + name);
         }
     }
 }

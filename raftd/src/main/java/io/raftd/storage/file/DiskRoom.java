@@ -1,23 +1,28 @@
 package io.raftd.storage.file;
 
+import io.raftd.node.port.DiskPlan;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Divides the free space of a disk between the log and the node's other large files. A failed write
- * to the log ends the node, so an entry is accepted only if it will fit, and no other file may take
- * its space. This class is thread-safe, and holds its lock for no I/O.
+ * Accounts for the last free bytes of a disk, when the {@link DiskPlan} has not kept its reserve
+ * free. A failed write to the log ends the node, so an entry is accepted only if it will fit, and
+ * no other file may take its space. This class is thread-safe, and holds its lock for no I/O.
  */
 public final class DiskRoom {
     /** Left for small files, and for the file system's own blocks. */
     private static final long SLACK_BYTES = 64 << 10;
 
+    private final DiskSurvey survey = new DiskSurvey();
     private final long marginBytes;
     private long freeBytes;
     private long preallocatedBytes;
     private long reservedBytes;
+
+    /** What new entries leave to the snapshot that is being written. */
+    private long claimedBytes;
 
     /** The size of the entries that were refused last, or 0 if they would fit by now. */
     private long refusedBytes;
@@ -25,6 +30,24 @@ public final class DiskRoom {
     /** {@code marginBytes} is what large files leave for entries that have yet to arrive. */
     public DiskRoom(long marginBytes) {
         this.marginBytes = marginBytes;
+    }
+
+    public DiskSurvey survey() {
+        return survey;
+    }
+
+    /**
+     * Keeps new entries out of the space for the rest of a snapshot, because a log that has outrun
+     * its snapshot could never shrink again. A few margins more allow for the zeros of the log, and
+     * for the history.
+     */
+    public synchronized void snapshotReached(long position) {
+        DiskPlan plan = survey.plan();
+        claimedBytes = Math.max(0, plan.nextSnapshotBytes() - position) + 4 * marginBytes;
+    }
+
+    public synchronized void snapshotEnded() {
+        claimedBytes = 0;
     }
 
     /** Notes the space that the log has found: in its own file, and free on the disk. */
@@ -41,6 +64,9 @@ public final class DiskRoom {
         reservedBytes = pending;
         if (more > 0 && !fits(more)) {
             refusedBytes = more;
+            return false;
+        }
+        if (more > 0 && !fits(more + claimedBytes)) {
             return false;
         }
         reservedBytes += more;

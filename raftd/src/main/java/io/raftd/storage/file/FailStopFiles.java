@@ -85,6 +85,17 @@ public final class FailStopFiles implements AutoCloseable {
         act("write", file, () -> files.write(file, position, from));
     }
 
+    /** Works like {@link #write}, but deletes {@link OptionalFiles} if the disk is full. */
+    public void writeDisplacing(String file, long position, ByteBuffer from) {
+        act("write", file, () -> {
+            try {
+                files.write(file, position, from.duplicate());
+            } catch (NoSpaceException full) {
+                OptionalFiles.displace(files, file, position, from, full);
+            }
+        });
+    }
+
     /** Works like {@link #write}, but returns false if the disk is full. */
     public boolean tryWrite(String file, long position, ByteBuffer from) {
         return attempt("write", file, () -> files.write(file, position, from));

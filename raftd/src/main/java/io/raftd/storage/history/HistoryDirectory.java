@@ -1,6 +1,7 @@
 package io.raftd.storage.history;
 
 import io.raftd.files.FileProblem;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
@@ -33,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * Each call opens the files that it needs, so no thread keeps a deleted file's space in use.
  */
 public final class HistoryDirectory implements HistoryFiles {
-    /** The length of the files in a data directory. It is part of the format. */
-    private static final int FILE_BYTES = 8 << 20;
-
     /** How much of its history goes with a snapshot. More would delay the receiver's catch-up. */
     public static final int TAIL_BYTES = 64 << 20;
 
@@ -74,7 +72,7 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     public HistoryDirectory(DataFiles directory) {
-        this(directory, FILE_BYTES);
+        this(directory, DiskPlan.HISTORY_FILE_BYTES);
     }
 
     /** Uses files of another length, so that a short simulation fills many. */
@@ -301,10 +299,8 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     @Override
-    public long freeBytes() throws IOException {
-        try (DataFiles files = directory.forAnotherThread()) {
-            return files.freeBytes();
-        }
+    public long allowance() throws IOException {
+        return room.survey().refresh(directory).historyLimit();
     }
 
     @Override
@@ -381,7 +377,7 @@ public final class HistoryDirectory implements HistoryFiles {
         }
         Received sofar = received;
         long total = back + bytes.length;
-        if (sofar == null || sofar.index != index || total > TAIL_BYTES) {
+        if (sofar == null || sofar.index != index || total > Math.min(TAIL_BYTES, allowance())) {
             return false;
         }
         store(sofar.end - total, ByteBuffer.wrap(bytes));

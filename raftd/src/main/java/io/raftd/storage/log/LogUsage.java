@@ -41,4 +41,16 @@ public record LogUsage(
         }
         return 0;
     }
+
+    /** See {@link io.raftd.node.port.Storage#cutFor}. */
+    public long cutFor(long bytes) {
+        long kept = active.bytes;
+        for (int i = sealed.size() - 1; i >= 0; i--) {
+            kept += sealed.get(i).bytes;
+            if (kept > bytes) {
+                return sealed.get(i).lastIndex + 1;
+            }
+        }
+        return 0;
+    }
 }

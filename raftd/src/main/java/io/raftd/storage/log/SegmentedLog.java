@@ -58,6 +58,7 @@ public final class SegmentedLog {
      */
     private boolean endsWithMark;
 
+    private long segmentLimit = Long.MAX_VALUE;
     private boolean full;
     private long freeBytes;
     private List<LogUsage.Segment> sealed = List.of();
@@ -161,7 +162,9 @@ public final class SegmentedLog {
                                         entry.index() - 1,
                                         segment.chain()));
             }
-            if (segment.tail() + entry.length() > segmentSize && !segment.isEmpty() && !full) {
+            if (segment.tail() + entry.length() > Math.min(segmentSize, segmentLimit)
+                    && !segment.isEmpty()
+                    && !full) {
                 segment = roll();
             }
             segment.add(entry, segment.tail());
@@ -177,6 +180,11 @@ public final class SegmentedLog {
         } else {
             checkFreeSpace();
         }
+    }
+
+    /** Ends segments at this size from now on, if it is below the configured one. */
+    public void limitSegments(long bytes) {
+        segmentLimit = bytes;
     }
 
     /** Adds bytes to the batch. The caller has already moved the tail past them. */
@@ -210,7 +218,7 @@ public final class SegmentedLog {
         Segment segment = active();
         long to = segment.tail() - missing;
         if (batch.flip().hasRemaining()) {
-            disk.write(segment.file(), to - batch.remaining(), batch);
+            disk.writeDisplacing(segment.file(), to - batch.remaining(), batch);
         }
         batch.clear();
         segment.allocate(Math.max(segment.allocated(), to));

@@ -131,6 +131,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         Snapshot written;
         meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
         try {
+            room.snapshotReached(0);
             files.create(temporary);
             SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
             state.writeTo(out);
@@ -146,6 +147,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             throw e;
         } finally {
             meter.end();
+            room.snapshotEnded();
         }
         keep(written);
         damaged = null;
@@ -173,6 +175,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             room.append(files, file, position, ByteBuffer.wrap(b, offset, length));
             position += length;
             meter.count(length);
+            room.snapshotReached(position);
             if (position - fsynced >= STEP) {
                 files.fsync(file);
                 fsynced = position;
@@ -191,6 +194,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
         if (snapshot.index() >= newestIndex()) {
             newest = snapshot;
+            room.survey().expectIncoming(0);
         }
     }
 
@@ -290,6 +294,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
      * remaining disk space stays available for the log.
      */
     private void begin(String part, long bytes) throws IOException {
+        room.survey().expectIncoming(bytes);
         files.create(part);
         if (files.freeBytes() < bytes) {
             throw new NoSpaceException(

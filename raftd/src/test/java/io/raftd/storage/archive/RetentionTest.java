@@ -41,9 +41,11 @@ class RetentionTest {
     }
 
     private static List<String> expired(
-            Retention retention, Inventory node, long nowMs, long freeBytes, Long... pinned) {
+            Retention retention, Inventory node, long nowMs, long spareBytes, Long... pinned) {
         return retention
-                .plan(node, new Retention.Conditions(nowMs, freeBytes, Set.of(pinned), false))
+                .plan(
+                        node,
+                        new Retention.Conditions(nowMs, spareBytes, PLENTY, Set.of(pinned), false))
                 .expired();
     }
 
@@ -87,7 +89,7 @@ class RetentionTest {
     @Test
     void givesRoomBackBeforeTheDiskIsFull() {
         Inventory node = node(100, 0, 10, 20);
-        long enough = Retention.RESERVE + 20 * MIB;
+        long enough = 220 * MIB;
         assertThat(expired(DAY, node, 20 * HOUR, enough)).isEmpty();
         assertThat(expired(DAY, node, 20 * HOUR, enough - 1)).containsExactly("snap0", "log0");
         assertThat(expired(DAY, node, 20 * HOUR, 0))

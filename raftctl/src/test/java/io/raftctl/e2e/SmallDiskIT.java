@@ -1,0 +1,128 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import io.raftd.cluster.TestHost;
+import io.raftd.cluster.Volume;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Writes many times the size of their disks to real nodes with default settings. */
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class SmallDiskIT {
+    private static final long MIB = 1 << 20;
+    private static final int LARGE = 64 << 10;
+
+    @RegisterExtension
+    final OperatedCluster cluster = new OperatedCluster();
+
+    private final List<Volume> volumes = new ArrayList<>();
+
+    @AfterEach
+    void unmount() {
+        cluster.close();
+        volumes.forEach(Volume::close);
+    }
+
+    @Test
+    void writesOutlastTheDisk() throws Exception {
+        start(1, 1, 250, true);
+        overwrite(25, LARGE, 500);
+    }
+
+    @Tag("gate")
+    @ParameterizedTest
+    @CsvSource({
+        // nodes, disks, MiB of each disk, MiB of data, bytes of a value, history
+        "3, 1, 250, 8, 65536, true",
+        "1, 1, 250, 25, 1048576, true",
+        "3, 3, 250, 25, 1048576, false",
+        "1, 1, 250, 25, 1024, false",
+        "1, 1, 800, 80, 65536, true",
+        "3, 3, 250, 25, 4096, true"
+    })
+    void writesGoOnForTenTimesTheDisk(
+            int nodes, int disks, int diskMib, int dataMib, int valueBytes, boolean history)
+            throws Exception {
+        start(nodes, disks, diskMib, history);
+        overwrite(dataMib, valueBytes, 10 * diskMib);
+    }
+
+    @Tag("gate")
+    @ParameterizedTest
+    @CsvSource({"false, archive", "true, history"})
+    void ownFilesGiveWayWhenAnotherProgramFillsTheDisk(boolean history, String files)
+            throws Exception {
+        start(1, 1, 1500, history);
+        overwrite(10, LARGE, history ? 150 : 330);
+        assertThat(size(files)).isGreaterThan(150 * MIB);
+
+        cluster.get("n1").pause();
+        volumes.get(0).fill();
+        cluster.get("n1").resume();
+        overwrite(10, LARGE, 1000);
+        assertThat(size(files)).isLessThan(150 * MIB);
+    }
+
+    private long size(String files) {
+        JsonObject disk = cluster.look("log", "stats").getAsJsonObject("disk");
+        return disk.getAsJsonObject(files).get("sizeBytes").getAsLong();
+    }
+
+    private void start(int nodes, int disks, int diskMib, boolean history) throws Exception {
+        TestHost.needsMounts();
+        for (int i = 0; i < nodes; i++) {
+            Path disk = cluster.directory().resolve("disk" + i % disks);
+            if (i < disks) {
+                volumes.add(Volume.tmpfs(disk, diskMib * MIB));
+            }
+            String id = "n" + (i + 1);
+            Files.createSymbolicLink(
+                    Files.createDirectories(cluster.directory(id)).resolve("data"),
+                    Files.createDirectory(disk.resolve(id)));
+        }
+        cluster.bootstrap(nodes);
+        cluster.awaitHealthy();
+        if (history) {
+            cluster.look("kv", "history", "--enable");
+        }
+    }
+
+    /** Overwrites the same keys as fast as it can, and watches the cluster's health meanwhile. */
+    private void overwrite(int dataMib, int valueBytes, int totalMib) {
+        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+            for (int written = dataMib; written <= totalMib; written += dataMib) {
+                NumberedKeys keys = new NumberedKeys(cluster, "k/", valueBytes);
+                keys.write((int) (dataMib * MIB / valueBytes));
+                if (written + dataMib > totalMib) {
+                    keys.check();
+                }
+            }
+        });
+        await().forever().pollInterval(500, TimeUnit.MILLISECONDS).until(() -> {
+            // No small disk holds a minute of such changes, so history_short would be true.
+            assertThat(cluster.inside("health", "-o", "json").out())
+                    .doesNotContainIgnoringCase("\"low_disk", "\"alarm", "no_space");
+            return load.isDone();
+        });
+        load.join();
+        for (String id : cluster.nodes()) {
+            assertThat(cluster.get(id).isAlive()).as(id).isTrue();
+            assertThat(cluster.get(id).stderr())
+                    .doesNotContain("no disk space", "cannot take a snapshot");
+        }
+    }
+}

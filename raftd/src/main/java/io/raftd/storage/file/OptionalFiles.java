@@ -1,0 +1,54 @@
+package io.raftd.storage.file;
+
+import io.raftd.storage.file.DataFiles.NoSpaceException;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives up the archive, and then the history, for a write without which the node would end. That is
+ * needed only if another program has just taken all free space. The owners of these files expect
+ * that any may be missing.
+ */
+final class OptionalFiles {
+    private OptionalFiles() {}
+
+    /** Repeats a write that found the disk full, after each file that it deletes. */
+    static void displace(
+            DataFiles files, String file, long position, ByteBuffer bytes, NoSpaceException full)
+            throws IOException {
+        for (String optional : oldestFirst(files)) {
+            try {
+                files.delete(optional);
+            } catch (FileSystemException goneOrProtected) {
+                full.addSuppressed(goneOrProtected);
+            }
+            try {
+                files.write(file, position, bytes.duplicate());
+                return;
+            } catch (NoSpaceException still) {
+                full.addSuppressed(still);
+            }
+        }
+        throw full;
+    }
+
+    /** Leaves out the file of the history that is being written. */
+    private static List<String> oldestFirst(DataFiles files) throws IOException {
+        List<String> all = new ArrayList<>(paths(files, ArchivedFiles.DIRECTORY, ""));
+        List<String> history = paths(files, DirectoryLayout.HISTORY, ".history");
+        all.addAll(history.subList(0, Math.max(0, history.size() - 1)));
+        return all;
+    }
+
+    private static List<String> paths(DataFiles files, String directory, String suffix)
+            throws IOException {
+        return files.list(directory).stream()
+                .filter(name -> name.endsWith(suffix))
+                .map(name -> directory + "/" + name)
+                .toList();
+    }
+}
