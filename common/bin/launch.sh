@@ -227,7 +227,8 @@ raftd_flags="-Xlog:all=off:stdout"
 raftd_flags="$raftd_flags $raftd_collector $heap -XX:InitialRAMPercentage=50 $generations"
 # Inline less than the JIT compiler would. That halves its work, which a new node pays for with half
 # of its rate, and costs a warm node little.
-raftd_flags="$raftd_flags -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+less_inlining="-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+raftd_flags="$raftd_flags $less_inlining"
 # A node that runs out of memory must exit instead of continuing in an unknown state.
 raftd_flags="$raftd_flags -XX:+ExitOnOutOfMemoryError"
 # Do not create the memory-mapped statistics file in /tmp.

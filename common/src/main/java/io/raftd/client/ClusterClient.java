@@ -31,6 +31,8 @@ public final class ClusterClient implements Closeable {
     private final ClientOptions options;
     private final ClientEngine engine;
     private final RequestPipeline pipeline;
+    private volatile @Nullable Duration laterTimeout;
+    private volatile boolean served;
 
     /** Creates a client. The first request opens the connections. */
     public ClusterClient(ClientOptions options) {
@@ -69,6 +71,15 @@ public final class ClusterClient implements Closeable {
     /** Returns the size up to which every node that has answered accepts a key and its value. */
     public int smallestMaxRequest() {
         return engine.maxRequests().min().orElse(Integer.MAX_VALUE);
+    }
+
+    /**
+     * Sets the default timeout of {@link #call(Request, ByteString)} for the time after its first
+     * success. A long job can thus outlast a pause of the cluster, and still fails soon if the
+     * cluster is down from the start.
+     */
+    public void setLaterTimeout(Duration timeout) {
+        laterTimeout = timeout;
     }
 
     /** Returns whether a request that changes the cluster has been sent and has no outcome yet. */
@@ -144,7 +155,12 @@ public final class ClusterClient implements Closeable {
      * Sends a request to a node that can serve it. The client fills in the session and the timeout.
      */
     public Outcome call(Request request, ByteString body) {
-        return call(request, body, options.timeout());
+        Duration later = served ? laterTimeout : null;
+        Outcome outcome = call(request, body, later == null ? options.timeout() : later);
+        if (outcome.ok()) {
+            served = true;
+        }
+        return outcome;
     }
 
     /** Works like {@link #call(Request, ByteString)} with the given timeout. */

@@ -2,13 +2,12 @@ package io.raftd.files;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
+import io.raftd.text.StrictText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,15 +30,33 @@ public final class TextFile implements Closeable {
 
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
-    private final BufferedInputStream in;
+    private final Input in;
     private final String name;
     private Charset charset = StandardCharsets.UTF_8;
     private int lineNumber;
     private String lineEnd = "";
 
+    /** Lets the reader take a run of bytes straight from the buffer. */
+    private static final class Input extends BufferedInputStream {
+        Input(InputStream in) {
+            super(in);
+        }
+
+        /** Copies the buffered bytes that precede the next CR or LF. */
+        void copyRun(ByteArrayOutputStream to) {
+            byte[] buffer = buf;
+            int end = pos;
+            while (end < count && buffer[end] != '\n' && buffer[end] != '\r') {
+                end++;
+            }
+            to.write(buffer, pos, end - pos);
+            pos = end;
+        }
+    }
+
     /** Reads from a stream. Error messages call the stream {@code name}. */
     public TextFile(InputStream in, String name) {
-        this.in = new BufferedInputStream(in);
+        this.in = new Input(in);
         this.name = name;
     }
 
@@ -80,6 +97,9 @@ public final class TextFile implements Closeable {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         int unit;
         while ((unit = readUnit(bytes)) >= 0 && unit != '\n' && unit != '\r') {
+            if (charset.equals(StandardCharsets.UTF_8)) {
+                in.copyRun(bytes);
+            }
             checkSize(bytes.size(), maxBytes);
         }
         if (bytes.size() == 0) {
@@ -157,13 +177,13 @@ public final class TextFile implements Closeable {
     }
 
     private String decode(byte[] line) {
-        try {
-            return charset.newDecoder().decode(ByteBuffer.wrap(line)).toString();
-        } catch (CharacterCodingException e) {
+        String text = StrictText.decode(line, charset);
+        if (text == null) {
             throw new InvalidInputException(
                     name + ":" + lineNumber + ": the line is not " + charset + " text",
                     "save the file as UTF-8");
         }
+        return text;
     }
 
     private void checkSize(int size, int maxBytes) {

@@ -29,6 +29,16 @@ class TextFileTest {
     }
 
     @Test
+    void readsLinesAcrossBuffersAndLeavesTheRest() throws IOException {
+        for (int length = 8180; length < 8200; length++) {
+            String line = "x".repeat(length) + "\ufffd";
+            TextFile file = saved(line + "\r\nrest", "UTF-8");
+            assertThat(file.readLine()).isEqualTo(line);
+            assertThat(file.remainder()).hasContent("rest");
+        }
+    }
+
+    @Test
     void readsLastLineWithoutLineEnd() throws IOException {
         TextFile file = saved("a\r\nb", "UTF-8");
         assertThat(file.readLine() + file.lineEnd()).isEqualTo("a\r\n");

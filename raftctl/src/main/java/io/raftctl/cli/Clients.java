@@ -26,6 +26,16 @@ public final class Clients {
         return create(Globals.REQUEST_TIMEOUT);
     }
 
+    /**
+     * Creates a client for work that grows with the data. Once that has begun, its timeout defaults
+     * to {@link Globals#STALL_TIMEOUT}.
+     */
+    public ClusterClient forBulk() {
+        ClusterClient client = create();
+        client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
+        return client;
+    }
+
     /** Creates a client whose timeout defaults to {@code fallback}. */
     public ClusterClient create(Duration fallback) {
         return watchedClient(reach(fallback), connection.memory());

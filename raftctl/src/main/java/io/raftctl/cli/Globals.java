@@ -25,6 +25,9 @@ public final class Globals {
     /** The default timeout of a single request. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
+    /** How long work that grows with the data may go without progress, by default. */
+    public static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
+
     private final Console console;
     private final Variables variables;
     private final CommandRunner runner;
@@ -38,6 +41,7 @@ public final class Globals {
     private @Nullable Color color;
     private boolean quiet;
     private @Nullable Output output;
+    private @Nullable DelayedProgress delayed;
 
     Globals(Console console, CommandRunner runner, String... args) {
         this(console, runner, new Invocation(null, "", null, args));
@@ -142,6 +146,7 @@ public final class Globals {
     }
 
     public Confirmation confirmation() {
+        clearProgress();
         return confirmation;
     }
 
@@ -155,6 +160,7 @@ public final class Globals {
             TextStyle style =
                     new TextStyle(format() == OutputFormat.WIDE, !noHeaders, colors("STDOUT"));
             output = new Output(console.out(), format(), style);
+            output.beforeWriting(this::clearProgress, console.isTerminal("STDOUT"));
             Invocation.Listener listener = invocation.listener();
             if (listener != null) {
                 output.observe(listener::printed);
@@ -208,6 +214,11 @@ public final class Globals {
         return variables.or(timeout, "TIMEOUT", OptionValues::duration, fallback);
     }
 
+    /** Returns whether the user has set a timeout. */
+    public boolean hasTimeout() {
+        return timeout != null || variables.get("TIMEOUT", OptionValues::duration) != null;
+    }
+
     /** Flushes the output and waits between two polls. Throws a failure if interrupted. */
     public void pause(Duration interval) {
         output().flush();
@@ -217,14 +228,34 @@ public final class Globals {
     /** Prints an informational message to standard error, unless {@code --quiet} is set. */
     public void say(String message) {
         if (!quiet) {
+            clearProgress();
             console.err().println(TerminalText.escape(message));
         }
     }
 
     /** Creates a progress reporter for a long operation. */
     public ProgressReporter progress() {
+        return reporter(this::clearProgress);
+    }
+
+    /** Returns the reporter for work that is long only if there is much data. */
+    public DelayedProgress delayedProgress() {
+        if (delayed == null) {
+            delayed = new DelayedProgress(machine(), reporter(() -> {}));
+        }
+        return delayed;
+    }
+
+    /** Makes room for other output. */
+    void clearProgress() {
+        if (delayed != null) {
+            delayed.giveWay();
+        }
+    }
+
+    private ProgressReporter reporter(Runnable beforeShowing) {
         boolean terminal = console.isTerminal("STDERR");
         return new ProgressReporter(
-                console.err(), terminal, quiet || !terminal && format().isJson());
+                console.err(), terminal, quiet || !terminal && format().isJson(), beforeShowing);
     }
 }

@@ -20,26 +20,33 @@ public final class ProgressReporter implements Closeable {
     private final PrintStream err;
     private final boolean terminal;
     private final boolean silent;
+    private final Runnable beforeShowing;
     private long nextLineAt = Long.MIN_VALUE;
     private boolean begun;
 
-    ProgressReporter(PrintStream err, boolean terminal, boolean silent) {
+    ProgressReporter(PrintStream err, boolean terminal, boolean silent, Runnable beforeShowing) {
+        this.beforeShowing = beforeShowing;
         this.err = err;
         this.terminal = terminal;
         this.silent = silent;
     }
 
-    /** Shows that {@code done} of {@code total} units are complete, together with a description. */
+    /**
+     * Shows that {@code done} of {@code total} units are complete, together with a description. A
+     * total of 0 is unknown, and gets no bar.
+     */
     public void show(long done, long total, String text) {
         if (silent) {
             return;
         }
+        beforeShowing.run();
         long now = System.nanoTime();
         if (terminal) {
             // A line that wraps cannot be redrawn, so a long description goes without the bar.
             String line = ProgressBar.of(done, total) + "  " + text;
-            err.print(
-                    BACK + TerminalText.escape(line.length() < COLUMNS ? line : text) + CLEAR_REST);
+            err.print(BACK
+                    + TerminalText.escape(total > 0 && line.length() < COLUMNS ? line : text)
+                    + CLEAR_REST);
             err.flush();
         } else if (!begun || now - nextLineAt >= 0) {
             err.println(TerminalText.escape(text));

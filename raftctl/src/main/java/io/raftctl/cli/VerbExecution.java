@@ -58,7 +58,11 @@ final class VerbExecution {
                 prepare(chosen);
             }
             if (verb.getCommand() instanceof Callable<?> callable) {
-                return (Integer) callable.call();
+                try {
+                    return (Integer) callable.call();
+                } finally {
+                    globals.clearProgress();
+                }
             }
             if (args.isEmpty()) {
                 printHelp(verb.getCommandSpec());

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Groups writes into transactions that the nodes accept. A write is a put, a delete, or one of them
- * in a nested transaction that holds its condition. The same writes give the same batches, so a
- * pass whose consumer does nothing is a plan.
+ * Groups writes into batches that the nodes accept as a {@link WideTxn}. A write is a put, a
+ * delete, or one of them in a nested transaction that holds its condition. The same writes give the
+ * same batches, so a pass whose consumer does nothing is a plan.
  */
 public final class WriteBatches {
-    /** The most operations of a transaction, including one level of those nested in it. */
-    private static final int MAX_OPERATIONS = 128;
 
     private static final int MAX_BYTES = 1 << 20;
 
@@ -42,7 +40,7 @@ public final class WriteBatches {
     /** Adds a write, and may first pass on the batch. Fails if no node would accept the write. */
     public void add(Txn.Op write) {
         checkSize(write.hasTxn() ? write.getTxn().getThen(0).getPut() : write.getPut());
-        int maxWrites = nested || write.hasTxn() ? MAX_OPERATIONS - 1 : MAX_OPERATIONS;
+        int maxWrites = WideTxn.capacity(count, nested || write.hasTxn() ? 1 : 0);
         if (batch.size() >= maxWrites || bytes + write.getSerializedSize() > maxBytes) {
             flush();
         }

@@ -106,7 +106,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             throw Failure.usage("cannot read a backup from a terminal")
                     .withNext("name a file, or pipe the backup into this command");
         }
-        InputFile input = new InputFile(path, globals().console().in());
+        InputFile input =
+                new InputFile(path, globals().console().in(), globals().delayedProgress());
         try (RewindableFile opened = RewindableFile.open(input, scratch());
                 ClusterClient client = globals().clients().create(EtcdOptions.TIMEOUT);
                 ImportTarget target = new ImportTarget(client, range())) {

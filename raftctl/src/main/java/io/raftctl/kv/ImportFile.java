@@ -1,9 +1,13 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.WideTxn;
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
@@ -14,15 +18,12 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,28 +37,30 @@ import java.util.function.Consumer;
  * heap.
  */
 final class ImportFile implements Closeable {
-    private static final int BATCH_KEYS = 100;
+    /** How many conditions the import asks about each key. */
+    private static final int COMPARISONS = 3;
 
-    /** A request of this size is accepted even by a node with the lowest {@code --max-request}. */
-    private static final int BATCH_BYTES = 48 << 10;
+    private static final int BATCH_BYTES = 768 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
 
+    private final InputFile input;
+    private final Path scratch;
     private final FileChannel spool;
     private long keys;
     private int largestBytes;
     private String largest = "";
 
-    ImportFile() throws IOException {
-        spool = FileChannel.open(
-                Files.createTempFile("raftctl-import", ""),
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
+    /** {@code scratch} is the directory for the temporary file. */
+    ImportFile(InputFile input, Path scratch) {
+        this.input = input;
+        this.scratch = scratch;
+        spool = RewindableFile.temporary(input.name(), scratch);
     }
 
     /** Reads the whole input. Fails at the first invalid line. */
-    void load(InputFile input) {
-        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(spool));
-        try (BufferedInputStream in = new BufferedInputStream(input.open());
+    void load() {
+        CodedOutputStream out = CodedOutputStream.newInstance(new SpoolOutput(), BUFFER_BYTES);
+        try (BufferedInputStream in = new BufferedInputStream(input.open(), BUFFER_BYTES);
                 TextFile text = new TextFile(in, input.name())) {
             if (SnapshotFile.isSnapshot(in)) {
                 throw Failure.usage(input.name() + " is a snapshot, not a file of JSON lines")
@@ -69,13 +72,33 @@ final class ImportFile implements Closeable {
                     String place = input.name() + ":" + text.lineNumber() + ": ";
                     Txn.Put put = parse(line, place);
                     measure(put, place);
-                    put.writeDelimitedTo(out);
+                    out.writeMessageNoTag(put);
                     keys++;
                 }
             }
             out.flush();
         } catch (IOException e) {
             throw input.unreadable("JSON lines", e);
+        }
+    }
+
+    /** Writes to the temporary file, whose failures are not those of the input. */
+    private final class SpoolOutput extends OutputStream {
+        private final OutputStream file = Channels.newOutputStream(spool);
+
+        @Override
+        public void write(int b) {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            try {
+                file.write(bytes, offset, length);
+            } catch (IOException e) {
+                Failure.checkInterrupted();
+                throw RewindableFile.cannotCopy(input.name(), scratch, e);
+            }
         }
     }
 
@@ -169,23 +192,28 @@ final class ImportFile implements Closeable {
     }
 
     /**
-     * Passes all keys to the consumer in batches, in the file's order. Each batch fits in one
-     * transaction, and no key occurs twice in a batch.
+     * Passes all keys to the consumer in batches, in the file's order. No key occurs twice in a
+     * batch.
      */
     void forEachBatch(Consumer<List<Txn.Put>> consumer) throws IOException {
-        InputStream in = new BufferedInputStream(Channels.newInputStream(spool.position(0)));
+        CodedInputStream in = CodedInputStream.newInstance(
+                Channels.newInputStream(spool.position(0)), BUFFER_BYTES);
         Map<ByteString, Txn.Put> batch = new LinkedHashMap<>();
         long bytes = 0;
+        long batches = 0;
         for (long i = 0; i < keys; i++) {
-            Txn.Put put = Txn.Put.parseDelimitedFrom(in);
+            Txn.Put put = Txn.Put.parseFrom(in.readByteArray());
+            // The stream would refuse to go beyond 2 GiB.
+            in.resetSizeCounter();
             // Before a key is written, a request compares the new value with the stored value. That
             // request contains the key three times.
             long size = 3L * put.getKey().size() + put.getValue().size();
-            if (batch.size() == BATCH_KEYS
+            if (batch.size() == WideTxn.capacity(batches, COMPARISONS)
                     || batch.containsKey(put.getKey())
                     || bytes > 0 && bytes + size > BATCH_BYTES) {
                 consumer.accept(List.copyOf(batch.values()));
                 batch.clear();
+                batches++;
                 bytes = 0;
             }
             batch.put(put.getKey(), put);

@@ -47,7 +47,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
             KvRequests requests = new KvRequests(globals(), client);
             // Ask for the changes of an arbitrary key, because every such response includes the
             // oldest and the newest revision of the history.
-            ChangePage kept = requests.changes(KvCommand.key("\0"), 0);
+            ChangePage kept = requests.changes(KvCommand.key("\0"), 0, 0);
             if (revision > kept.getRevision()) {
                 throw KvFailures.future(revision, kept.getRevision());
             }

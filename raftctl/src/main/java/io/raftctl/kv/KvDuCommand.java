@@ -38,7 +38,7 @@ final class KvDuCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         ByteString start = ByteString.copyFromUtf8(prefix);
         List<Branch> branches;
-        try (ClusterClient client = globals().clients().create()) {
+        try (ClusterClient client = globals().clients().forBulk()) {
             branches = Branch.below(client, start, stale);
         }
         Branch total = Branch.sum(branches);

@@ -8,11 +8,14 @@ import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.PinnedRange;
 import io.raftctl.snapshot.BackupKeys;
 import io.raftd.client.ClusterClient;
+import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
+import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +82,14 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
 
     private long exportCluster(KeyRange range) {
         long revision = at == null ? 0 : KvCommand.revision("--at", at);
-        try (ClusterClient client = globals().clients().create()) {
+        try (ClusterClient client = globals().clients().forBulk()) {
             KvRequests requests = new KvRequests(globals(), client);
-            PinnedRange pinned =
-                    new PinnedRange("export", revision, page -> requests.range(page, false));
+            LongConsumer meter = globals().delayedProgress().begin("Exporting", ByteMeters.UNKNOWN);
+            PinnedRange pinned = new PinnedRange("export", revision, next -> {
+                TxnResult.OpResult page = requests.range(next, false);
+                meter.accept(page.getSerializedSize());
+                return page;
+            });
             return export(pinned.keys(range), pinned::revision);
         }
     }

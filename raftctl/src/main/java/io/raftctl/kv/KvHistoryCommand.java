@@ -48,7 +48,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
             throw Failure.usage(enable ? "KEY cannot be used with --enable" : "KEY is missing")
                     .withNext(Step.run("kv", "history", enable ? "--enable" : "KEY"));
         }
-        try (ClusterClient client = globals().clients().create()) {
+        try (ClusterClient client = globals().clients().forBulk()) {
             KvRequests requests = new KvRequests(globals(), client);
             if (key == null) {
                 enable(requests);
@@ -77,10 +77,18 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
     private void list(KvRequests requests, String name) {
         ByteString wanted = KvCommand.key(name);
         Listing<KeyValue> listing = globals().output().listing(shape());
-        ChangePage first = requests.changes(wanted, 0);
+        ChangePage first = requests.changes(wanted, 0, 0);
         boolean any = add(listing, first);
         for (ChangePage page = first; page.getThrough() < first.getRevision(); ) {
-            page = requests.changes(wanted, page.getThrough() + 1);
+            page = requests.changes(wanted, page.getThrough() + 1, page.getSkip());
+            globals()
+                    .delayedProgress()
+                    .show(
+                            page.getThrough() - first.getOldest(),
+                            first.getRevision() - first.getOldest(),
+                            "Searching revision "
+                                    + Math.min(page.getThrough() + 1, first.getRevision()) + " of "
+                                    + first.getRevision());
             any |= add(listing, page);
         }
         if (!any) {

@@ -6,7 +6,9 @@ import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.WideTxn;
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RewindableFile;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
@@ -16,8 +18,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -46,7 +47,8 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                         + " command asks for confirmation before it replaces a value. It never"
                         + " deletes a key.",
                 "A large file is imported in several writes. If the import stops partway,"
-                        + " you can run the command again.");
+                        + " you can run the command again."
+                        + " The keys wait in TMPDIR (default /tmp).");
         syntax.optionalParameter("FILE")
                 .about("the file (default -, which is standard input)")
                 .takes(Path.class, value -> path = value);
@@ -67,10 +69,12 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("standard input is not a file of keys")
                     .withNext(Step.run("kv", "import", "FILE"));
         }
-        InputFile input = new InputFile(path, globals().console().in());
-        try (ImportFile file = new ImportFile();
-                ClusterClient client = globals().clients().create()) {
-            file.load(input);
+        InputFile input =
+                new InputFile(path, globals().console().in(), globals().delayedProgress());
+        try (ImportFile file = new ImportFile(
+                        input, RewindableFile.scratch(globals().console().environment()));
+                ClusterClient client = globals().clients().forBulk()) {
+            file.load();
             if (file.keys() == 0) {
                 globals().say(input.name() + " is empty, so there is nothing to import");
             }
@@ -148,15 +152,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 throws IOException {
             try (ProgressReporter progress = globals().progress()) {
                 file.forEachBatch(batch -> {
-                    try {
-                        Txn.Builder txn = differences(batch);
-                        if (txn.getThenCount() > 0) {
-                            changes.accept(txn);
-                        }
-                    } catch (Failure e) {
-                        throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch) : e;
-                    }
-                    keys += batch.size();
+                    process(batch, changes);
                     if (file.keys() >= KEYS_FOR_PROGRESS) {
                         progress.show(
                                 keys,
@@ -167,42 +163,58 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             }
         }
 
-        private static Failure tooLarge(Failure cause, List<Txn.Put> batch) {
-            Txn.Put largest =
-                    Collections.max(batch, Comparator.comparingInt(Txn.Put::getSerializedSize));
-            return cause.withMessage(
-                            "'" + largest.getKey().toStringUtf8() + "': " + cause.getMessage())
+        /** Compares a batch and passes on its changes, in halves if a node finds it too large. */
+        private void process(List<Txn.Put> batch, Consumer<Txn.Builder> changes) {
+            try {
+                TxnResult found = requests.read(comparisons(batch));
+                revision = found.getRevision();
+                List<TxnResult.OpResult> results = WideTxn.results(found, batch.size());
+                List<Txn.Op> puts = new ArrayList<>();
+                int missing = 0;
+                for (int i = 0; i < batch.size(); i++) {
+                    TxnResult check = results.get(i).getTxn();
+                    if (check.hasFailedCompare()) {
+                        puts.add(Txn.Op.newBuilder().setPut(batch.get(i)).build());
+                        missing += check.getFailedCompare() == 0 ? 1 : 0;
+                    }
+                }
+                if (!puts.isEmpty()) {
+                    changes.accept(WideTxn.of(puts));
+                }
+                keys += batch.size();
+                created += missing;
+                replaced += puts.size() - missing;
+            } catch (Failure e) {
+                if (e.code() != ErrorCode.TOO_LARGE) {
+                    throw e;
+                }
+                if (batch.size() == 1) {
+                    throw tooLarge(e, batch.get(0));
+                }
+                process(batch.subList(0, batch.size() / 2), changes);
+                process(batch.subList(batch.size() / 2, batch.size()), changes);
+            }
+        }
+
+        private static Failure tooLarge(Failure cause, Txn.Put put) {
+            return cause.withMessage("'" + put.getKey().toStringUtf8() + "': " + cause.getMessage())
                     .withNext("remove that key from the file, or raise --max-request of raftd");
         }
 
-        /** Returns the puts that would change something. */
-        private Txn.Builder differences(List<Txn.Put> batch) {
-            Txn.Builder checks = Txn.newBuilder();
+        /** Returns a read that tells for each key whether it exists, and whether it is equal. */
+        private static Txn.Builder comparisons(List<Txn.Put> batch) {
+            List<Txn.Op> checks = new ArrayList<>();
             for (Txn.Put put : batch) {
                 ByteString key = put.getKey();
-                checks.addThenBuilder()
-                        .getTxnBuilder()
+                Txn.Builder check = Txn.newBuilder()
                         .addCompares(KvRequests.comparedWithZero(
                                 key, Txn.Compare.Target.VERSION, Txn.Compare.Relation.GREATER))
                         .addCompares(KvRequests.comparedWithZero(
                                 key, Txn.Compare.Target.LEASE, Txn.Compare.Relation.EQUAL))
                         .addCompares(KvRequests.hasValue(key, put.getValue()));
+                checks.add(Txn.Op.newBuilder().setTxn(check).build());
             }
-            TxnResult found = requests.read(checks);
-            revision = found.getRevision();
-            Txn.Builder puts = Txn.newBuilder();
-            for (int i = 0; i < batch.size(); i++) {
-                TxnResult check = found.getResults(i).getTxn();
-                if (check.hasFailedCompare()) {
-                    puts.addThenBuilder().setPut(batch.get(i));
-                    if (check.getFailedCompare() == 0) {
-                        created++;
-                    } else {
-                        replaced++;
-                    }
-                }
-            }
-            return puts;
+            return WideTxn.of(checks);
         }
 
         String summary() {

@@ -104,11 +104,16 @@ record KvRequests(Globals globals, ClusterClient client) {
 
     /**
      * Reads one page of a key's changes, starting at revision {@code from}. If {@code from} is 0,
-     * the page starts at the oldest revision in the history.
+     * the page starts at the oldest revision in the history. {@code skip} comes from the last page.
      */
-    ChangePage changes(ByteString key, long from) {
+    ChangePage changes(ByteString key, long from, int skip) {
         Request.Builder request = Request.newBuilder();
-        request.getHistoryBuilder().getReadBuilder().setKeys(key(key)).setFrom(from);
+        request.getHistoryBuilder()
+                .getReadBuilder()
+                .setKeys(key(key))
+                .setFrom(from)
+                .setSkip(skip)
+                .setFragments(true);
         return read(request, from).getChanges();
     }
 

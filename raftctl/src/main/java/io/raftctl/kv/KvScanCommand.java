@@ -121,7 +121,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
     }
 
     private long countCluster() {
-        try (ClusterClient client = globals().clients().create()) {
+        try (ClusterClient client = globals().clients().forBulk()) {
             return Branch.total(client, ByteString.copyFromUtf8(prefix), stale).keys();
         }
     }
@@ -141,7 +141,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
     }
 
     private long listCluster(Listing<KeyValue> listing) {
-        try (ClusterClient client = globals().clients().create()) {
+        try (ClusterClient client = globals().clients().forBulk()) {
             Scan.Builder scan = Scan.newBuilder()
                     .setPrefix(ByteString.copyFromUtf8(prefix))
                     .setStale(stale)

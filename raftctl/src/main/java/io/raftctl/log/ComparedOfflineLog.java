@@ -4,6 +4,7 @@ import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.SnapshotEntry;
 import io.raftctl.offline.StoppedNode.SnapshotMetadata;
+import io.raftd.files.ByteMeters;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,8 +21,8 @@ final class ComparedOfflineLog implements ComparedLog {
     private int count;
 
     /** Reads the whole directory. Any damage is listed in {@link #contents()}. */
-    ComparedOfflineLog(Path directory) {
-        contents = StoppedNode.read(directory, this::add);
+    ComparedOfflineLog(Path directory, ByteMeters meters) {
+        contents = StoppedNode.read(directory, meters, this::add);
         name = contents.node() == null ? directory.toString() : contents.node() + " (stopped)";
     }
 

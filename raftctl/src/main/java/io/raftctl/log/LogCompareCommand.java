@@ -54,8 +54,9 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<ComparedOfflineLog> stopped =
-                directories.stream().map(ComparedOfflineLog::new).toList();
+        List<ComparedOfflineLog> stopped = directories.stream()
+                .map(directory -> new ComparedOfflineLog(directory, globals().delayedProgress()))
+                .toList();
         stopped.forEach(log -> DefectReport.check(globals(), log.contents()));
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {

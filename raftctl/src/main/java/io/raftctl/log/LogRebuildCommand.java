@@ -96,7 +96,8 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
+        try (LogMaintenance log =
+                LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
             LogMaintenance.Rebuild plan = log.planRebuild();
             RebuildDocument document =
                     new RebuildDocument(plan, dryRun, SuggestedCommands.of(globals()));

@@ -43,7 +43,8 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
+        try (LogMaintenance log =
+                LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
             LogMaintenance.Repair plan = log.planRepair();
             TornTail torn = plan.torn();
             if (torn != null && !dryRun) {

@@ -237,6 +237,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             });
             next = Math.min(after, end + 1);
             rows.endPage();
+            if (next <= end && !follow) {
+                globals()
+                        .delayedProgress()
+                        .show(next - first, end - first, "Searching entry " + next + " of " + end);
+            }
         }
         return next;
     }
@@ -276,7 +281,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         long oldest = looksBack() && StoppedArchive.exists(directory)
                 ? showArchived(directory, start.index, show)
                 : Long.MAX_VALUE;
-        StoppedNode.Contents contents = StoppedNode.read(directory, prefix, show);
+        StoppedNode.Contents contents =
+                StoppedNode.read(directory, globals().delayedProgress(), prefix, show);
         rows.flush();
         rows.listing.end();
         if (start.index == begin()) {
@@ -298,7 +304,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     private Start start(Path directory, TypedTime time) {
         long nowMs = System.currentTimeMillis();
-        try (StoppedArchive archive = StoppedArchive.open(directory);
+        try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress());
                 ProgressReporter progress = globals().progress()) {
             return new Start(
                     firstSince(time, nowMs, archive.times(begin(), progress::show), begin()),
@@ -309,7 +315,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     /** Passes on the entries that precede a stopped node's log, and returns the oldest index. */
     private long showArchived(Path directory, long first, Consumer<LogEntry> show) {
-        try (StoppedArchive archive = StoppedArchive.open(directory)) {
+        try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress())) {
             long oldest = archive.reach().getFirstIndex();
             for (long next = Math.max(oldest, first);
                     next < archive.logStart() && next <= end(); ) {

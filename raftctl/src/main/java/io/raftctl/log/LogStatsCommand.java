@@ -94,7 +94,7 @@ final class LogStatsCommand extends Verb implements Callable<Integer> {
             globals().output().print(running());
             return 0;
         }
-        Contents contents = StoppedNode.check(directory);
+        Contents contents = StoppedNode.check(directory, globals().delayedProgress());
         globals().output().print(stopped(contents));
         DefectReport.check(globals(), contents);
         return 0;

@@ -33,7 +33,7 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
         if (directory == null) {
             return verifyRunning();
         }
-        Contents contents = StoppedNode.check(directory);
+        Contents contents = StoppedNode.check(directory, globals().delayedProgress());
         DefectReport.check(globals(), contents);
         print(contents.node(), contents.firstIndex(), contents.lastIndex());
         return 0;
@@ -52,6 +52,13 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
                 }
                 next = verified.getNext();
                 done = verified.getDone();
+                long last = Math.max(next - 1, stats.getLastIndex());
+                globals()
+                        .delayedProgress()
+                        .show(
+                                next - 1 - stats.getFirstIndex(),
+                                last - stats.getFirstIndex(),
+                                "Verifying entry " + (next - 1) + " of " + last);
             }
             print(log.node(), stats.getFirstIndex(), next - 1);
             return 0;

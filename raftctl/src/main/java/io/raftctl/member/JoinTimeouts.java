@@ -10,7 +10,7 @@ import java.time.Duration;
 final class JoinTimeouts {
     private static final Duration NO_LIMIT = Duration.ofDays(10_000);
 
-    private Duration stallTimeout = Duration.ofSeconds(30);
+    private Duration stallTimeout = Globals.STALL_TIMEOUT;
 
     void describe(Syntax syntax) {
         syntax.option("--stall-timeout")

@@ -17,6 +17,7 @@ import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */
 final class CommandSummary implements Command.Handler<String> {
@@ -59,11 +60,20 @@ final class CommandSummary implements Command.Handler<String> {
                 + (t.otherwise().isEmpty() ? "" : "; else " + branch(t.otherwise()));
     }
 
-    private String branch(List<TransactionOp> ops) {
+    private String branch(List<TransactionOp> branch) {
+        List<TransactionOp> ops =
+                branch.stream().flatMap(CommandSummary::ungrouped).toList();
         return ops.isEmpty()
                 ? "nothing"
                 : operation(ops.get(0))
                         + (ops.size() == 1 ? "" : " and " + (ops.size() - 1) + " more");
+    }
+
+    /** A nested transaction without conditions only groups its operations. */
+    private static Stream<TransactionOp> ungrouped(TransactionOp op) {
+        return op instanceof Transaction group && group.comparisons().isEmpty()
+                ? group.then().stream()
+                : Stream.of(op);
     }
 
     private String operation(TransactionOp op) {

@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 
@@ -11,7 +12,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** A file to read, as named on the command line. The name {@code -} means standard input. */
-public record InputFile(Path path, InputStream stdin) {
+public record InputFile(Path path, InputStream stdin, ByteMeters meters) {
+    /** Describes a small file, whose reading shows no progress. */
+    public InputFile(Path path, InputStream stdin) {
+        this(path, stdin, ByteMeters.NONE);
+    }
+
     /** Returns whether a file argument stands for a standard stream. */
     public static boolean isStream(Path path) {
         return path.toString().equals("-");
@@ -24,7 +30,9 @@ public record InputFile(Path path, InputStream stdin) {
 
     /** Opens the file, which may be a pipe. Closing the result leaves standard input open. */
     public InputStream open() throws IOException {
-        return new FilterInputStream(isStream(path) ? stdin : Files.newInputStream(path)) {
+        long size = isStream(path) ? ByteMeters.UNKNOWN : Files.size(path);
+        InputStream source = isStream(path) ? stdin : Files.newInputStream(path);
+        return new FilterInputStream(meters.reading(name(), size, source)) {
             @Override
             public int available() {
                 // Do not ask the underlying stream. It would seek to find the number of available

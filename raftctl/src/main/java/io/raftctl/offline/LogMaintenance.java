@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import io.raftd.files.ByteMeters;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Snapshot;
@@ -70,13 +71,14 @@ public final class LogMaintenance implements Closeable {
      *
      * @throws DirectoryException if the directory cannot be opened or its node is running
      */
-    public static LogMaintenance open(Path directory, boolean readOnly) {
+    public static LogMaintenance open(Path directory, ByteMeters meters, boolean readOnly) {
         StoppedDirectory.checkIsDataDirectory(directory);
         try {
             DiskFiles files = readOnly
                     ? DiskFiles.openToRead(directory)
                     : DiskFiles.open(directory, nanos -> {});
-            return new LogMaintenance(directory, files);
+            return new LogMaintenance(
+                    directory, StoppedDirectory.metered(files, directory, meters));
         } catch (StorageFailure e) {
             throw StoppedDirectory.inaccessible(directory, e);
         } catch (IOException e) {

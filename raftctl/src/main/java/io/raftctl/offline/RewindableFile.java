@@ -86,7 +86,7 @@ public final class RewindableFile implements Closeable {
         return new DirectoryException(
                 ErrorCode.FAILED,
                 "cannot copy " + name + " to " + scratch + ": " + FileProblem.reason(e),
-                "set TMPDIR to a directory with room for the snapshot");
+                "set TMPDIR to a directory with room for a copy");
     }
 
     /** Returns the open file. The caller must not close it. */
@@ -100,7 +100,9 @@ public final class RewindableFile implements Closeable {
 
     /** Returns a stream that starts at the first byte. The caller must not close it. */
     public InputStream rewind() throws IOException {
-        return Channels.newInputStream(channel.position(0));
+        return input.meters()
+                .reading(
+                        input.name(), channel.size(), Channels.newInputStream(channel.position(0)));
     }
 
     /** Returns the error for a file whose content differs between two reads. */

@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import io.raftd.files.ByteMeters;
 import io.raftd.node.port.Archive;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.raft.model.Entry;
@@ -41,10 +42,10 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
      *
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
-    public static StoppedArchive open(Path directory) {
+    public static StoppedArchive open(Path directory, ByteMeters meters) {
         StoppedDirectory.checkIsDataDirectory(directory);
         return StoppedDirectory.translated(directory, () -> {
-            DiskFiles files = DiskFiles.openToRead(directory);
+            DiskFiles files = StoppedDirectory.openToRead(directory, meters);
             try {
                 DataFiles usable = StartPreview.of(files);
                 return new StoppedArchive(directory, usable, OfflineReplica.read(usable));

@@ -1,8 +1,10 @@
 package io.raftctl.offline;
 
+import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
@@ -32,6 +34,16 @@ public final class StoppedDirectory {
                 && !Files.exists(directory.resolve("log"))) {
             throw notDataDirectory(directory);
         }
+    }
+
+    /** Opens a directory read-only, and shows how much of it has been read. */
+    public static DiskFiles openToRead(Path directory, ByteMeters meters) throws IOException {
+        return metered(DiskFiles.openToRead(directory), directory, meters);
+    }
+
+    static DiskFiles metered(DiskFiles files, Path directory, ByteMeters meters) {
+        files.onRead(meters.begin("Reading " + directory, ByteMeters.UNKNOWN));
+        return files;
     }
 
     /** Returns the error for a path that holds no data of a node. */

@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import io.raftd.files.ByteMeters;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
@@ -74,24 +75,28 @@ public final class StoppedNode {
      *
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
-    public static Contents read(Path directory, Consumer<LogEntry> entries) {
-        return read(directory, null, entries);
+    public static Contents read(Path directory, ByteMeters meters, Consumer<LogEntry> entries) {
+        return read(directory, meters, null, entries);
     }
 
     /** Passes only the entries that may change a key with the prefix, unless it is null. */
     public static Contents read(
-            Path directory, byte @Nullable [] prefix, Consumer<LogEntry> entries) {
-        return scan(directory, true, RecordDecoder.decoding(prefix, entries));
+            Path directory,
+            ByteMeters meters,
+            byte @Nullable [] prefix,
+            Consumer<LogEntry> entries) {
+        return scan(directory, meters, true, RecordDecoder.decoding(prefix, entries));
     }
 
     /** Verifies the directory as it is. */
-    public static Contents check(Path directory) {
-        return scan(directory, false, entry -> {});
+    public static Contents check(Path directory, ByteMeters meters) {
+        return scan(directory, meters, false, entry -> {});
     }
 
-    private static Contents scan(Path directory, boolean asStarted, Consumer<Entry> entries) {
+    private static Contents scan(
+            Path directory, ByteMeters meters, boolean asStarted, Consumer<Entry> entries) {
         StoppedDirectory.checkIsDataDirectory(directory);
-        try (DiskFiles files = DiskFiles.openToRead(directory)) {
+        try (DiskFiles files = StoppedDirectory.openToRead(directory, meters)) {
             Collector collector = new Collector(entries);
             DirectoryInspection inspected =
                     DirectoryInspection.of(asStarted ? StartPreview.of(files) : files, collector);

@@ -3,7 +3,6 @@ package io.raftctl.output;
 import com.google.gson.FormattingStyle;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
@@ -101,30 +100,19 @@ public final class Json {
 
     public Json bytes(String name, StoredBytes value) {
         if (value.isUtf8()) {
-            pieces(name, () -> value.utf8(piece -> raw(escape(piece))));
+            pieces(name, () -> value.utf8(sink::writeEscaped));
         } else {
             nothing(name);
         }
-        return pieces(name + "Base64", () -> value.base64(this::raw));
+        return pieces(name + "Base64", () -> value.base64(sink::writePlain));
     }
 
     /** Writes a string whose text goes straight to the sink. Gson takes only whole strings. */
     private Json pieces(String name, Runnable text) {
         write(() -> writer.name(name).jsonValue("\""));
         text.run();
-        raw("\"");
+        sink.writePlain("\"");
         return this;
-    }
-
-    private void raw(String text) {
-        sink.write(text, 0, text.length());
-    }
-
-    /** Returns the text as it stands between the quotation marks of a JSON string. */
-    private String escape(String text) {
-        StringWriter quoted = new StringWriter(text.length() + 2);
-        write(() -> new JsonWriter(quoted).value(text));
-        return quoted.getBuffer().substring(1, quoted.getBuffer().length() - 1);
     }
 
     public Json object(String name, Runnable members) {

@@ -36,13 +36,42 @@ final class JsonSink extends Writer {
         for (int at = from; at < from + length; at++) {
             char c = text.charAt(at);
             if (c >= 0x7f && TerminalText.isControl(c)) {
-                piece.append(text, plain, at)
-                        .append("\\u")
-                        .append(HexFormat.of().toHexDigits(c));
+                piece.append(text, plain, at).append(escaped(c));
                 plain = at + 1;
             }
         }
-        piece.append(text.substring(plain, from + length));
+        writePlain(text.substring(plain, from + length));
+    }
+
+    /** Writes text as it stands between the quotation marks of a string. */
+    void writeEscaped(String text) {
+        int plain = 0;
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c < ' ' || c == '"' || c == '\\' || c >= 0x7f && TerminalText.isControl(c)) {
+                piece.append(text, plain, at).append(escaped(c));
+                plain = at + 1;
+            }
+        }
+        writePlain(text.substring(plain));
+    }
+
+    private static String escaped(char c) {
+        return switch (c) {
+            case '"' -> "\\\"";
+            case '\\' -> "\\\\";
+            case '\b' -> "\\b";
+            case '\f' -> "\\f";
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            default -> "\\u" + HexFormat.of().toHexDigits(c);
+        };
+    }
+
+    /** Writes text that needs no escapes. */
+    void writePlain(String text) {
+        piece.append(text);
         if (piece.length() >= PIECE_CHARS) {
             flush();
         }

@@ -11,15 +11,18 @@ import org.jspecify.annotations.Nullable;
  * Writes the results of a command to standard output, in the selected format. Text is always UTF-8.
  */
 public final class Output {
+    private static final int BUFFER_BYTES = 64 << 10;
+
     private final OutputStream stream;
     private final OutputFormat format;
     private final TextStyle style;
     private boolean indivisible;
     private boolean begun;
+    private Runnable beforeWriting = () -> {};
     private @Nullable Consumer<TextPage> observer;
 
     public Output(OutputStream stream, OutputFormat format, TextStyle style) {
-        this.stream = new BufferedOutputStream(stream);
+        this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
         this.format = format;
         this.style = style;
     }
@@ -27,6 +30,18 @@ public final class Output {
     /** Shows each document's page of text to the observer, after it is printed. */
     public void observe(Consumer<TextPage> observer) {
         this.observer = observer;
+    }
+
+    /**
+     * Runs the action before each write that a person may see. A listing may reach the screen
+     * through a pipe, but {@link #indivisible} output only if the stream is a terminal.
+     */
+    public void beforeWriting(Runnable action, boolean terminal) {
+        beforeWriting = () -> {
+            if (terminal || !indivisible) {
+                action.run();
+            }
+        };
     }
 
     public OutputFormat format() {
@@ -82,6 +97,7 @@ public final class Output {
 
     /** Writes raw bytes without flushing. */
     public void write(byte[] bytes) {
+        beforeWriting.run();
         begun |= bytes.length > 0;
         try {
             stream.write(bytes);

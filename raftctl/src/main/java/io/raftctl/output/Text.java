@@ -1,9 +1,8 @@
 package io.raftctl.output;
 
 import io.raftd.text.Phrases;
+import io.raftd.text.StrictText;
 import io.raftd.text.TerminalText;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -19,14 +18,7 @@ public final class Text {
 
     /** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
     public static @Nullable String utf8(byte[] bytes) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
+        return StrictText.decode(bytes, StandardCharsets.UTF_8);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftctl.recover.Survivor.Position;
 import io.raftd.files.AtomicFile;
+import io.raftd.files.ByteMeters;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
@@ -122,11 +123,11 @@ final class RecoverApply implements AutoCloseable {
      * @throws DirectoryException if the directory is missing, is in use, is not in the plan, or has
      *     changed since the survey
      */
-    static RecoverApply open(Instructions instructions, Path directory) {
+    static RecoverApply open(Instructions instructions, Path directory, ByteMeters meters) {
         return StoppedDirectory.translated(directory, () -> {
             RecoverApply recovery = new RecoverApply(instructions, Directories.realPath(directory));
             try {
-                recovery.inspect();
+                recovery.inspect(meters);
                 return recovery;
             } catch (IOException | RuntimeException e) {
                 recovery.close();
@@ -135,12 +136,12 @@ final class RecoverApply implements AutoCloseable {
         });
     }
 
-    private void inspect() throws IOException {
+    private void inspect(ByteMeters meters) throws IOException {
         if (!Directories.isOccupied(dataDir)) {
             inspectSiblings();
             return;
         }
-        files = DiskFiles.openToRead(dataDir);
+        files = StoppedDirectory.openToRead(dataDir, meters);
         Identity identity = Identity.read(files);
         if (identity == null) {
             throw StoppedDirectory.notDataDirectory(dataDir);

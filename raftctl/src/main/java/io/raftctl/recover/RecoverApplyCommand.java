@@ -57,7 +57,8 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         PlanFile plan = PlanFile.read(new InputFile(file, globals().console().in()));
-        try (RecoverApply recovery = RecoverApply.open(plan.instructions(), directory)) {
+        try (RecoverApply recovery =
+                RecoverApply.open(plan.instructions(), directory, globals().delayedProgress())) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.action() != Action.NOTHING) {
                 globals()

@@ -38,7 +38,7 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Survivor survivor = Survivor.read(directory);
+        Survivor survivor = Survivor.read(directory, globals().delayedProgress());
         globals().output().indivisible().write(SurveyFile.of(survivor));
         globals().output().flush();
         if (!survivor.isIntact()) {

@@ -3,6 +3,7 @@ package io.raftctl.recover;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.StoppedDirectory;
+import io.raftd.files.ByteMeters;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.HardState;
@@ -161,10 +162,10 @@ record Survivor(
      * @throws DirectoryException if the directory is unreadable, is in use, or belongs to no
      *     cluster
      */
-    static Survivor read(Path directory) {
+    static Survivor read(Path directory, ByteMeters meters) {
         StoppedDirectory.checkIsDataDirectory(directory);
         return StoppedDirectory.translated(directory, () -> {
-            try (DiskFiles files = DiskFiles.openToRead(directory)) {
+            try (DiskFiles files = StoppedDirectory.openToRead(directory, meters)) {
                 return read(directory, files);
             }
         });

@@ -1,6 +1,7 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
+import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 
@@ -80,7 +81,7 @@ final class BackupDirectory {
      * files. {@code saved} is the backup that was just written. Newer files are ignored, so that
      * two concurrent commands cannot delete each other's new backup.
      */
-    List<Path> prune(Path saved, long keep, Consumer<String> warn) {
+    List<Path> prune(Path saved, long keep, ByteMeters meters, Consumer<String> warn) {
         List<Path> deleted = new ArrayList<>();
         try {
             long good = 1;
@@ -89,7 +90,7 @@ final class BackupDirectory {
                     continue;
                 }
                 if (good < keep) {
-                    good += isGood(file, warn) ? 1 : 0;
+                    good += isGood(file, meters, warn) ? 1 : 0;
                 } else if (Files.deleteIfExists(file)) {
                     deleted.add(file);
                 }
@@ -104,8 +105,8 @@ final class BackupDirectory {
         return deleted;
     }
 
-    private static boolean isGood(Path file, Consumer<String> warn) {
-        String error = SavedBackup.read(file).error();
+    private static boolean isGood(Path file, ByteMeters meters, Consumer<String> warn) {
+        String error = SavedBackup.read(file, meters).error();
         if (error != null) {
             warn.accept(error + "; it does not count as a backup");
         }

@@ -91,20 +91,22 @@ final class CurrentBackup {
         }
     }
 
-    private static Contents store(
+    private Contents store(
             RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
         try (AtomicFile out = AtomicFile.create(
                 target, e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e)))) {
             Contents contents = download(snapshots, taken, out::write, progress);
-            verify(out, target, contents.checksum());
+            verify(globals, out, target, taken.getBytes(), contents.checksum());
             out.publish();
             return contents;
         }
     }
 
     /** Reads a written file back, and checks that it has the checksum. */
-    static Contents verify(AtomicFile file, Path target, String checksum) {
-        try (InputStream in = file.readBack()) {
+    static Contents verify(
+            Globals globals, AtomicFile file, Path target, long bytes, String checksum) {
+        try (InputStream in =
+                globals.delayedProgress().reading(target.toString(), bytes, file.readBack())) {
             Contents stored = SnapshotFile.read(target.toString(), in);
             if (!stored.checksum().equals(checksum)) {
                 throw new DamageException("its content has changed", List.of());

@@ -13,11 +13,14 @@ import io.raftctl.offline.Replay;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StoppedArchive;
 import io.raftd.files.AtomicFile;
+import io.raftd.files.ByteMeters;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 record PastBackup(
         Globals globals, Moment moment, Path name, @Nullable Path target) {
     void fromStopped(Path directory) {
-        try (StoppedArchive source = StoppedArchive.open(directory)) {
+        try (StoppedArchive source = StoppedArchive.open(directory, globals.delayedProgress())) {
             ArchiveListed reach = source.reach();
             DamageException damage = source.damage();
             if (damage != null && !moment.isPast()) {
@@ -117,14 +120,15 @@ record PastBackup(
 
     private void write(Replay replay) {
         if (target == null) {
-            Replay.Written written = replay.writeTo(globals.output()::write);
+            Replay.Written written = writeTo(replay, globals.output()::write);
             globals.output().flush();
             globals.say("Saved to stdout: " + Phrases.size(written.bytes()) + asOf(written));
             return;
         }
         try (AtomicFile out = OutputFiles.create(target)) {
-            Replay.Written written = replay.writeTo(out::write);
-            Contents contents = CurrentBackup.verify(out, target, written.checksum());
+            Replay.Written written = writeTo(replay, out::write);
+            Contents contents =
+                    CurrentBackup.verify(globals, out, target, written.bytes(), written.checksum());
             out.publish();
             globals.invocation().changed();
             globals.output()
@@ -133,6 +137,12 @@ record PastBackup(
                                     + Phrases.count(contents.keys(), "key") + asOf(written),
                             new SnapshotDocument(name.toString(), contents)::json);
         }
+    }
+
+    private Replay.Written writeTo(Replay replay, Consumer<byte[]> out) {
+        LongConsumer meter =
+                globals.delayedProgress().begin("Writing the backup", ByteMeters.UNKNOWN);
+        return replay.writeTo(out.andThen(part -> meter.accept(part.length)));
     }
 
     private static String asOf(Replay.Written written) {

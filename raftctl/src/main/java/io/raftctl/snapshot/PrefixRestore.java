@@ -9,6 +9,7 @@ import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
+import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
@@ -18,6 +19,7 @@ import io.raftctl.output.TextPage;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.UpgradeAdvice;
+import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,7 +160,7 @@ final class PrefixRestore {
      * then written separately, unless the plan has promised one write.
      */
     private void write(List<Txn.Op> changes, Comparison plan) {
-        Request.Builder request = Request.newBuilder().setTxn(Txn.newBuilder().addAllThen(changes));
+        Request.Builder request = Request.newBuilder().setTxn(WideTxn.of(changes));
         if (writes == 0) {
             request.setRestoring(Restoring.newBuilder()
                     .setIndex(source.contents().index())
@@ -208,6 +211,8 @@ final class PrefixRestore {
     private final class Comparison {
         private final KeyCursor<KeyValue> current = KeyCursor.over(range, this::read);
         private final WriteBatches batches;
+        private final LongConsumer surplus =
+                globals.delayedProgress().begin("Reading the keys to delete", ByteMeters.UNKNOWN);
 
         /** The file's expiring keys. */
         private final KeyTally skipped = new KeyTally(NAMED_KEYS);
@@ -282,6 +287,7 @@ final class PrefixRestore {
         }
 
         private void delete(KeyValue item) {
+            surplus.accept(item.getSerializedSize());
             if (item.getLease() != 0) {
                 kept.add(item);
             } else {

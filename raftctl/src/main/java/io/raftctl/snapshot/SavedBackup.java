@@ -11,6 +11,7 @@ import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
+import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
@@ -53,8 +54,11 @@ record SavedBackup(
             .thenComparing(SavedBackup::file);
 
     /** Verifies all backups in a directory, and returns them oldest first. */
-    static List<SavedBackup> in(Path directory) {
-        return files(directory).stream().map(SavedBackup::read).sorted(BY_AGE).toList();
+    static List<SavedBackup> in(Path directory, ByteMeters meters) {
+        return files(directory).stream()
+                .map(file -> read(file, meters))
+                .sorted(BY_AGE)
+                .toList();
     }
 
     static List<Path> files(Path directory) {
@@ -70,11 +74,11 @@ record SavedBackup(
         }
     }
 
-    static SavedBackup read(Path file) {
+    static SavedBackup read(Path file, ByteMeters meters) {
         try {
             return new SavedBackup(
                     file,
-                    SnapshotFile.read(new InputFile(file, InputStream.nullInputStream())),
+                    SnapshotFile.read(new InputFile(file, InputStream.nullInputStream(), meters)),
                     null);
         } catch (DamageException | DirectoryException e) {
             Failure.checkInterrupted();
@@ -88,7 +92,7 @@ record SavedBackup(
      */
     static Path newestIn(Path directory, Globals globals) {
         Map<String, SavedBackup> newest = new TreeMap<>();
-        List<SavedBackup> all = in(directory);
+        List<SavedBackup> all = in(directory, globals.delayedProgress());
         for (SavedBackup backup : all) {
             if (backup.contents == null) {
                 globals.say(backup.error + "; it does not count as a backup");

@@ -120,7 +120,7 @@ final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
                 return Side.of(after);
             });
         }
-        try (ClusterClient client = globals().clients().create()) {
+        try (ClusterClient client = globals().clients().forBulk()) {
             PinnedRange after = new PinnedRange("output", 0, page -> read(client, page));
             diff.compare(before.keys(range), after.keys(range));
             return new Side(null, String.valueOf(client.cluster()), after.revision());

@@ -116,7 +116,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
     }
 
     private void listBackups(Path from) {
-        List<SavedBackup> backups = SavedBackup.in(from);
+        List<SavedBackup> backups = SavedBackup.in(from, globals().delayedProgress());
         Listing<SavedBackup> listing = globals().output().listing(SavedBackup.SHAPE);
         listing.add(backups);
         listing.end();
@@ -171,14 +171,14 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private static @Nullable SnapshotInfo earliestStopped(Path from) {
-        try (StoppedArchive archive = StoppedArchive.open(from)) {
+    private @Nullable SnapshotInfo earliestStopped(Path from) {
+        try (StoppedArchive archive = StoppedArchive.open(from, globals().delayedProgress())) {
             return earliest(archive.reach());
         }
     }
 
     private void listStopped(Path from) {
-        StoppedNode.Contents contents = StoppedNode.check(from);
+        StoppedNode.Contents contents = StoppedNode.check(from, globals().delayedProgress());
         SnapshotInfo earliest =
                 contents.damage() == null && !contents.segments().isEmpty()
                         ? earliestStopped(from)

@@ -140,7 +140,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
                 globals().output().print(restore.execute(source, dryRun));
             } else {
-                try (ClusterClient client = globals().clients().create()) {
+                try (ClusterClient client = globals().clients().forBulk()) {
                     new PrefixRestore(globals(), client, opened.input(), source, prefix)
                             .run(dryRun);
                 }

@@ -261,7 +261,9 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                     .say("No node has recorded this backup, so 'raftctl health'"
                             + " does not count it");
         }
-        List<Path> deleted = keep == null ? List.of() : directory.prune(file, keep, globals()::say);
+        List<Path> deleted = keep == null
+                ? List.of()
+                : directory.prune(file, keep, globals().delayedProgress(), globals()::say);
         deleted.forEach(old -> globals().say("Deleted " + old));
         globals().output().print("Saved " + file + ": " + document.summary(), json -> {
             document.json(json);

@@ -13,7 +13,7 @@ final class SnapshotTimeouts {
     /** A duration longer than any system's uptime. */
     static final Duration NO_LIMIT = Duration.ofDays(10_000);
 
-    private Duration stallTimeout = Duration.ofSeconds(30);
+    private Duration stallTimeout = Globals.STALL_TIMEOUT;
 
     void describe(Syntax syntax) {
         syntax.option("--stall-timeout")

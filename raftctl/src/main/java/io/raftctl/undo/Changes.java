@@ -9,11 +9,13 @@ import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
 import io.raftctl.snapshot.PastState;
 import io.raftd.client.view.ClusterView;
+import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ final class Changes {
     private final KeyRange keys;
     private final IndexRange entries;
     private final Consumer<KeyChange> to;
+    private final LongConsumer meter;
     private @Nullable ReplayedChanges replay;
     private boolean keepsHistory;
     private long nextRevision;
@@ -47,6 +50,7 @@ final class Changes {
         this.keys = keys;
         this.entries = entries;
         this.to = to;
+        meter = globals.delayedProgress().begin("Reading the changes", ByteMeters.UNKNOWN);
     }
 
     /** Returns the log as the nodes have it after every write that was answered so far. */
@@ -63,7 +67,8 @@ final class Changes {
         Long revision = hasHistory ? history.revisionOf(entries.from()) : null;
         if (revision == null) {
             Replay before = PastState.at(globals, probe, log, entries.from() - 1);
-            replay = new ReplayedChanges(before, keys, to);
+            replay = new ReplayedChanges(
+                    before, keys, to.andThen(change -> meter.accept(change.getSerializedSize())));
         } else {
             nextRevision = revision;
         }
@@ -104,6 +109,7 @@ final class Changes {
 
     private void pass(ChangePage page) {
         replay = null;
+        meter.accept(page.getSerializedSize());
         for (KeyChange change : page.getChangesList()) {
             passed |= change.getLogIndex() > entries.to();
             to.accept(change);

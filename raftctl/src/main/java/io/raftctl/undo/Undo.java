@@ -8,6 +8,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.Operation;
@@ -166,8 +167,9 @@ final class Undo {
         writes++;
         globals.invocation().changed();
         sentRevision = result.getRevision();
+        List<TxnResult.OpResult> results = WideTxn.results(result, ops.size());
         for (int i = 0; i < due.size(); i++) {
-            if (result.getResultsOmitted() || !result.getResults(i).getTxn().hasFailedCompare()) {
+            if (result.getResultsOmitted() || !results.get(i).getTxn().hasFailedCompare()) {
                 sent.put(due.get(i).key(), due.get(i));
             }
         }
@@ -199,7 +201,7 @@ final class Undo {
     }
 
     private static Request.Builder transaction(List<Txn.Op> ops) {
-        return Request.newBuilder().setTxn(Txn.newBuilder().addAllThen(ops));
+        return Request.newBuilder().setTxn(WideTxn.of(ops));
     }
 
     private Outcome call(Request.Builder request) {

@@ -42,7 +42,7 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                         + " commits a restore. 'raftctl log show' finds the entries.",
                 "A key that was written since stays, also if that happens during the undo. An"
                         + " expiring key comes back if its lease still lives. A lock never does.",
-                "Up to 127 keys change in one write. If the command stops partway, run it again.",
+                "Up to 127 keys change atomically. If the command stops partway, run it again.",
                 "If the history no longer has the change, raftctl replays the log, which takes as"
                         + " much memory as a node's state.",
                 "Exit code 7: no node reaches back to the entries.",
@@ -71,7 +71,8 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         IndexRange range = IndexRange.parse(entries);
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+        try (ClusterProbe probe =
+                new ClusterProbe(globals().machine(), globals().clients().forBulk())) {
             KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
             Undo undo = new Undo(globals(), probe, range, by, keys);
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);

@@ -20,6 +20,7 @@ public final class Cli {
 
     private final Map<String, String> environment =
             new HashMap<>(Map.of("RAFTCTL_NODE_FILES", "/dev/null", "TZ", "UTC"));
+    private CommandRunner runner = RUNNER;
     private Supplier<InputStream> in = InputStream::nullInputStream;
 
     /** The exit code and output of a command. {@code bytes} is the undecoded standard output. */
@@ -40,6 +41,11 @@ public final class Cli {
         return this;
     }
 
+    public Cli on(Machine machine) {
+        runner = new CommandRunner(Raftctl::new, machine);
+        return this;
+    }
+
     public Cli stdin(String text) {
         return stdin(text.getBytes(UTF_8));
     }
@@ -57,14 +63,14 @@ public final class Cli {
     public Result run(String... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = RUNNER.run(console(out, err), words);
+        int exit = runner.run(console(out, err), words);
         return new Result(exit, out.toString(UTF_8), err.toString(UTF_8), out.toByteArray());
     }
 
     /** Runs a command and sends its standard output to {@code out} instead of capturing it. */
     public Result run(OutputStream out, String... words) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = RUNNER.run(console(out, err), words);
+        int exit = runner.run(console(out, err), words);
         return new Result(exit, "", err.toString(UTF_8), new byte[0]);
     }
 
@@ -78,7 +84,7 @@ public final class Cli {
      * Standard error goes to {@code err}, and standard output is discarded.
      */
     public Globals globals(OutputStream err) {
-        return globals(console(OutputStream.nullOutputStream(), err));
+        return new Globals(console(OutputStream.nullOutputStream(), err), runner);
     }
 
     /** Returns default global options for the given console. */

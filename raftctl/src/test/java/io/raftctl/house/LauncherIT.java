@@ -93,6 +93,10 @@ class LauncherIT {
         "snapshot -q diff a, true",
         "kv get k --snapshot a, true",
         "kv scan --snapshot=a, true",
+        "kv import a, true",
+        "kv -q export, true",
+        "undo 7, true",
+        "log verify, true",
         "kv get diff, false",
         "--context bench status, false",
         "-q lock bench, false"

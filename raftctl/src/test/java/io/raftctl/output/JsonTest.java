@@ -1,8 +1,11 @@
 package io.raftctl.output;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the exact text that raftctl's JSON writer produces. */
@@ -39,6 +42,16 @@ class JsonTest {
     void textIsEscapedButNotForHtml() {
         assertThat(Json.object(json -> json.put("text", "<a href='x'>\"\n\u2028&")))
                 .isEqualTo("{\"schema\":1,\"text\":\"<a href='x'>\\\"\\n\\u2028&\"}");
+    }
+
+    @Test
+    void storedBytesAreEscapedLikeText() {
+        String text = IntStream.range(0, Character.MIN_SURROGATE)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining("", "\ufffd😀", ""));
+        String expected = Json.object(json -> json.put("k", text));
+        assertThat(Json.object(json -> json.bytes("k", text.getBytes(UTF_8))))
+                .startsWith(expected.substring(0, expected.length() - 1));
     }
 
     @Test

@@ -30,6 +30,12 @@ public final class HistoryPage extends PageAnswer {
 
     private static final int EXAMINED = 8192;
 
+    /**
+     * If fragments are allowed, a page ends within a revision after this size, or after
+     * {@link #EXAMINED} changes. So no answer takes longer for a larger revision.
+     */
+    private static final int FRAGMENT_BYTES = 1 << 20;
+
     /** A large change counts as one more for each such size, because it may have to be read. */
     private static final int EXAMINED_BYTES = 4096;
 
@@ -76,6 +82,9 @@ public final class HistoryPage extends PageAnswer {
             if (index == 0 && (bytes() >= BYTES || examined >= EXAMINED)) {
                 return page(complete, revision - 1, 0);
             }
+            if (read.getFragments() && (begun.size() >= FRAGMENT_BYTES || examined >= EXAMINED)) {
+                return endEarly();
+            }
             if (quota.isUsedUp()) {
                 return null;
             }
@@ -112,7 +121,7 @@ public final class HistoryPage extends PageAnswer {
         if (!complete.isEmpty()) {
             return page(complete, revision - 1, 0);
         }
-        return read.getFragments() && !begun.isEmpty()
+        return read.getFragments() && examined > 0
                 ? page(begun, revision - 1, index)
                 : compacted(revision + 1);
     }

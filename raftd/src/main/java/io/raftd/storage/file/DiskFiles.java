@@ -61,6 +61,7 @@ public final class DiskFiles implements DataFiles {
     private final @Nullable DirectoryLock lock;
     private final LongConsumer fsynced;
     private AtomicLong bytesRead = new AtomicLong();
+    private LongConsumer onRead = bytes -> {};
 
     /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -185,12 +186,18 @@ public final class DiskFiles implements DataFiles {
             done += n;
         }
         bytesRead.addAndGet(done);
+        onRead.accept(done);
         return done;
     }
 
     /** Returns the number of bytes that all threads have read. Any thread may call this. */
     public long bytesRead() {
         return bytesRead.get();
+    }
+
+    /** Passes the size of each later read of this instance to the listener. */
+    public void onRead(LongConsumer listener) {
+        onRead = listener;
     }
 
     @Override

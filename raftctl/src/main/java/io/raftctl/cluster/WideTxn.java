@@ -1,0 +1,62 @@
+package io.raftctl.cluster;
+
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+
+import java.util.List;
+
+/**
+ * Puts more operations into one transaction than a branch may have, in nested groups without
+ * conditions. A bulk job would otherwise spend most of its time waiting for round trips and fsyncs.
+ */
+public final class WideTxn {
+    /** The nodes' default limit for a list, which the lists that enclose it count against. */
+    private static final int LIST_LIMIT = 128;
+
+    private static final int GROUP = 120;
+
+    private static final int GROUPS = 5;
+
+    /** A node that has not compiled its code yet would be busy with a wide batch for too long. */
+    private static final int PLAIN_BATCHES = 16;
+
+    private WideTxn() {}
+
+    /**
+     * Returns how many operations a job's next batch may have.
+     *
+     * @param earlier the number of batches before it
+     * @param inner the length of the longest list within an operation, at most 3
+     */
+    public static int capacity(long earlier, int inner) {
+        return earlier < PLAIN_BATCHES ? LIST_LIMIT - inner : GROUPS * GROUP;
+    }
+
+    /** Returns a transaction that runs the operations in order. It has groups only if it must. */
+    public static Txn.Builder of(List<Txn.Op> operations) {
+        int inner = operations.stream()
+                .map(Txn.Op::getTxn)
+                .mapToInt(txn -> Math.max(txn.getComparesCount(), txn.getThenCount()))
+                .max()
+                .orElse(0);
+        Txn.Builder txn = Txn.newBuilder();
+        if (operations.size() + inner <= LIST_LIMIT) {
+            return txn.addAllThen(operations);
+        }
+        for (int from = 0; from < operations.size(); from += GROUP) {
+            List<Txn.Op> group =
+                    operations.subList(from, Math.min(operations.size(), from + GROUP));
+            txn.addThen(Txn.Op.newBuilder().setTxn(Txn.newBuilder().addAllThen(group)));
+        }
+        return txn;
+    }
+
+    /** Returns the result of each operation, given how many there were. */
+    public static List<TxnResult.OpResult> results(TxnResult result, int operations) {
+        return result.getResultsCount() == operations
+                ? result.getResultsList()
+                : result.getResultsList().stream()
+                        .flatMap(group -> group.getTxn().getResultsList().stream())
+                        .toList();
+    }
+}
