@@ -35,7 +35,8 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "Wait until a condition is true",
                 "With several conditions, waits until all are true at the same time."
                         + " Keeps trying if nodes do not answer."
-                        + " Exits with code 5 when --timeout expires (default 60s).",
+                        + " Exits with code 5 when --timeout expires. Without that option,"
+                        + " it gives up after 60s in which no member was catching up.",
                 "",
                 "Conditions:",
                 "  leader           a leader is up and confirmed by a quorum",
@@ -79,6 +80,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
     private int await(List<WaitCondition> conditions, Duration timeout) {
         boolean service = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY));
         Deadline deadline = globals().deadline(timeout);
+        CatchUpWatch members = new CatchUpWatch(globals().delayedProgress());
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
                 Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
@@ -91,6 +93,9 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                         .toList();
                 if (missing.isEmpty()) {
                     return 0;
+                }
+                if (members.hasAdvanced(view) && !globals().hasTimeout()) {
+                    deadline = globals().deadline(timeout);
                 }
                 if (deadline.isOver()) {
                     throw timedOut(probe, missing, view, timeout);

@@ -67,6 +67,7 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
         NodeLauncher.Settings settings = new NodeLauncher.Settings(
                 PlaygroundCommand.daemon(),
                 globals().timeout(UP_TIMEOUT),
+                false,
                 globals()::say,
                 setup.options(),
                 setup.joiningNodes());

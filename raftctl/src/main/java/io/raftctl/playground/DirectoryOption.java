@@ -6,6 +6,8 @@ import io.raftctl.cli.Syntax;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,11 @@ public final class DirectoryOption {
 
     NodeLauncher.Settings settings() {
         return new NodeLauncher.Settings(
-                PlaygroundCommand.daemon(), globals.get().timeout(UP_TIMEOUT), globals.get()::say);
+                PlaygroundCommand.daemon(),
+                globals.get().timeout(UP_TIMEOUT),
+                !globals.get().hasTimeout(),
+                globals.get()::say,
+                Map.of(),
+                Set.of());
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.playground;
 
 import io.raftctl.cli.CodedException;
-import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -35,6 +34,7 @@ public final class NodeLauncher {
      *
      * @param daemon the path of raftd's launcher script
      * @param timeout how long to wait for a leader that serves requests
+     * @param extensible whether the timeout starts again while a node loads its data
      * @param progress receives progress messages
      * @param options extra raftd options by node id
      * @param joiningNodes the ids of nodes that skip the bootstrap and join the cluster later
@@ -42,11 +42,12 @@ public final class NodeLauncher {
     public record Settings(
             Path daemon,
             Duration timeout,
+            boolean extensible,
             Consumer<String> progress,
             Map<String, List<String>> options,
             Set<String> joiningNodes) {
         public Settings(Path daemon, Duration timeout, Consumer<String> progress) {
-            this(daemon, timeout, progress, Map.of(), Set.of());
+            this(daemon, timeout, false, progress, Map.of(), Set.of());
         }
 
         Process start(LocalNode node, Playground playground) {
@@ -128,7 +129,7 @@ public final class NodeLauncher {
     }
 
     private void awaitLeader(Map<LocalNode, Process> processes) {
-        Deadline deadline = Deadline.after(settings.timeout());
+        StartDeadline deadline = new StartDeadline(settings, processes);
 
         try (ClusterClient client = new ClusterClient(playground.reach(ATTEMPT))) {
             Outcome outcome = client.barrier();

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -280,7 +281,7 @@ public final class Playground {
             }
             RequestedLayout.checkFree(node.port());
             Process process = settings.start(node, this);
-            boolean ended = Deadline.after(settings.timeout())
+            boolean ended = new StartDeadline(settings, Map.of(node, process))
                     .await(() -> node.isReady() || !process.isAlive());
             if (!process.isAlive()) {
                 throw node.failed(process);

@@ -23,7 +23,7 @@ final class PlaygroundUpCommand extends Verb implements Callable<Integer>, Parse
                 "Start a cluster",
                 "Runs until Ctrl-C. With --detach, returns when the cluster is ready."
                         + " The nodes keep their data when they stop. --timeout limits how long"
-                        + " the start may take (default 60s).",
+                        + " the start may take (default: 60s without progress).",
                 "Prints 'unchanged' if the cluster is already running. The exit code is 6 if a"
                         + " port is in use, or if --nodes or --base-port does not match the"
                         + " existing playground.");

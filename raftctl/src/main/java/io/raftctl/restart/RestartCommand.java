@@ -52,7 +52,8 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 "Before each node, every member must be up, and the cluster must be able to lose"
                         + " that node. CMD has --timeout (default 1h) to end, and is left running"
                         + " after that. The node then has --timeout (default 5m) to come back and"
-                        + " catch up. The first failure stops the run, and prints the command that"
+                        + " catch up; by default, that time starts again while it makes progress."
+                        + " The first failure stops the run, and prints the command that"
                         + " continues it.",
                 "",
                 "Exit codes:",

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.CatchUpWatch;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.WaitCondition;
 import io.raftd.client.Outcome;
@@ -245,9 +246,13 @@ final class RollingRestart {
         return view.member(requireNonNull(node.diskId()));
     }
 
-    /** Polls until {@code obstacle} returns null, and returns that poll's view. */
+    /**
+     * Polls until {@code obstacle} returns null, and returns that poll's view. Without
+     * {@code --timeout}, the limit starts again while a member is catching up.
+     */
     private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
         Deadline deadline = globals.deadline(limit);
+        CatchUpWatch members = new CatchUpWatch(globals.delayedProgress());
         while (true) {
             boolean last = deadline.isOver();
             ClusterPoll poll = poll();
@@ -256,7 +261,9 @@ final class RollingRestart {
             if (problem == null) {
                 return poll.view();
             }
-            if (last) {
+            if (members.hasAdvanced(poll.view()) && !globals.hasTimeout()) {
+                deadline = globals.deadline(limit);
+            } else if (last) {
                 throw new Failure(
                         ErrorCode.REFUSED,
                         problem + " (waited " + Phrases.duration(limit.toMillis()) + ")");

@@ -6,6 +6,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.cli.HastyMachine;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
@@ -71,6 +72,34 @@ class WaitCommandTest {
         Result result = cluster.cli().run("wait", condition);
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains("condition '" + condition + "'");
+    }
+
+    /** Each poll takes ten seconds, in which n3 applies {@code step} more entries. */
+    @ParameterizedTest
+    @CsvSource({
+        "caught-up=n3, 5, '', 0",
+        "caught-up=n3, 5, 60s, 5",
+        "caught-up=n3, 0, '', 5",
+        "voter=n9, 5, '', 5"
+    })
+    void withoutATimeoutWaitsWhileAMemberCatchesUp(
+            String condition, int step, String timeout, int exit) {
+        AtomicInteger applied = new AtomicInteger();
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            Status.Builder status = node.status();
+            if (node.id().equals("n3")) {
+                status.setAppliedIndex(applied.addAndGet(step));
+            }
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+
+        Result result = cluster.cli()
+                .on(new HastyMachine())
+                .with("RAFTCTL_TIMEOUT", timeout)
+                .run("wait", condition);
+
+        assertThat(result.exit()).isEqualTo(exit);
+        assertThat(result.err().contains("n3 is catching up")).isEqualTo(step > 0);
     }
 
     @Test

@@ -7,15 +7,20 @@ import static org.awaitility.Awaitility.await;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a local cluster's startup failures and shutdown. An idle script stands in for raftd. */
 class PlaygroundTest {
@@ -71,6 +76,24 @@ class PlaygroundTest {
         assertThatThrownBy(() -> Playground.up(home, new RequestedLayout(2, null), settings))
                 .isInstanceOf(PlaygroundException.class)
                 .hasMessage("cannot write to " + home + ": " + lock + ": Is a directory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void readingDataPostponesOnlyTheDefaultDeadline(boolean extensible) throws IOException {
+        Duration timeout = Duration.ofMillis(300);
+        var settings = new NodeLauncher.Settings(
+                daemon, timeout, extensible, progress -> {}, Map.of(), Set.of());
+        Process reader = new ProcessBuilder("cat")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (OutputStream data = reader.getOutputStream()) {
+            StartDeadline deadline = new StartDeadline(settings, Map.of(n1, reader));
+            await().until(deadline::isOver);
+            data.write(new byte[3 << 20]);
+            assertThat(deadline.isOver()).isEqualTo(!extensible);
+            assertThat(deadline.await(() -> false)).isFalse();
+        }
     }
 
     @Test
