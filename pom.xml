@@ -62,7 +62,7 @@
     <!-- Where the suite "upgrade" keeps the builds of the earlier releases. -->
     <released>${maven.multiModuleProjectDirectory}/target/released</released>
     <!-- The tags of the proofs that are suites of their own. -->
-    <long.proofs>etcd|gate|monitoring|packages|soak|storm|upgrade</long.proofs>
+    <long.proofs>etcd|gate|monitoring|packages|sizes|soak|storm|upgrade</long.proofs>
     <!-- mvn verify runs the unit tests (*Test) without the tag "slow", and the tests with real processes (*IT) that
          have the tag "smoke". The suite "slow" runs the others. -->
     <unit.tags>!(slow | ${long.proofs})</unit.tags>

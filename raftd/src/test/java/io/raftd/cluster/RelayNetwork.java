@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
  * one party to another has a {@link Quality}. The quality applies to every connection between the
  * two, regardless of who opened it.
  */
-final class RelayNetwork implements AutoCloseable {
+public final class RelayNetwork implements AutoCloseable {
     /** The party that stands for all clients. */
-    static final String CLIENTS = "clients";
+    public static final String CLIENTS = "clients";
 
     /**
      * The number of bytes that one direction of a connection buffers before its sender must wait.
@@ -66,7 +66,7 @@ final class RelayNetwork implements AutoCloseable {
      * @param open whether bytes are delivered. While this is false, the relay buffers all bytes. If
      *     the sender closes the connection, that event is held back too.
      */
-    record Quality(boolean open, long delayMs, long bytesPerSecond) {
+    public record Quality(boolean open, long delayMs, long bytesPerSecond) {
         static final Quality GOOD = new Quality(true, 0, Long.MAX_VALUE);
         static final Quality STALLED = new Quality(false, 0, Long.MAX_VALUE);
 
@@ -86,7 +86,7 @@ final class RelayNetwork implements AutoCloseable {
     }
 
     /** Starts a relay for the port on which a node will listen. */
-    void add(String node, int port) {
+    public void add(String node, int port) {
         ServerBootstrap server = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -105,7 +105,7 @@ final class RelayNetwork implements AutoCloseable {
     }
 
     /** Returns the address of the node's relay, which peers and clients connect to. */
-    Endpoint address(String node) {
+    public Endpoint address(String node) {
         Endpoint relay = relays.get(node);
         if (relay == null) {
             throw new IllegalArgumentException("no node " + node);
@@ -113,7 +113,7 @@ final class RelayNetwork implements AutoCloseable {
         return relay;
     }
 
-    void set(String from, String to, Quality quality) {
+    public void set(String from, String to, Quality quality) {
         onLoop(() -> {
             qualities.put(new Direction(from, to), quality);
             connections.forEach(Connection::drain);

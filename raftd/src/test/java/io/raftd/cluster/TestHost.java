@@ -20,7 +20,7 @@ public final class TestHost {
     private TestHost() {}
 
     /** Requires a working strace. */
-    static void needsStrace() {
+    public static void needsStrace() {
         needs("strace", "-o", "/dev/null", "true");
     }
 
