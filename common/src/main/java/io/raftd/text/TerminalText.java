@@ -14,6 +14,9 @@ public final class TerminalText {
      * the result a second time has no effect.
      */
     public static String escape(String text) {
+        if (isPrintableAscii(text)) {
+            return text;
+        }
         StringBuilder line = new StringBuilder(text.length());
         int previous = ' ';
         for (int at = 0; at < text.length(); at += Character.charCount(previous)) {
@@ -32,6 +35,16 @@ public final class TerminalText {
             previous = c;
         }
         return line.toString();
+    }
+
+    private static boolean isPrintableAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c < ' ' || c > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns a byte as {@code \xNN}. */

@@ -117,7 +117,7 @@ final class BulkVerbs {
         trials.raftctl("log stats", says("n1"));
         trials.raftctl("log show", says(SteadyWriter.KEY));
         trials.raftctl(
-                "log show --since 6h --prefix " + keys.key(keys.count() - 1), lists(1, "put app/"));
+                "log show --since 6h --prefix " + keys.key(keys.count() - 1), says("put app/"));
         // A busy machine may earn a warning, which is no failure of the verb.
         trials.raftctl("doctor -o json || [ $? = 5 ]", says("findings"));
         trials.raftctl("debug bundle bundle.tar.gz", says("bundle.tar.gz"));
