@@ -271,7 +271,7 @@ class HistoryFilesTest extends HistoryModel {
         start(true);
         write(1500);
         node.finishJobs();
-        assertThat(node.disk.used()).isBetween(200L << 10, 300L << 10);
+        assertThat(node.disk.used()).isBetween(150L << 10, 200L << 10);
         node.disk.limit(0);
         write(500);
         assertThat(node.store.keys().history().heapBytes()).isLessThan(FiledStore.BUFFER);

@@ -167,7 +167,7 @@ class HistoryPolicyTest {
         maxState = 1024 * MIB;
         disk.limit(8 * MIB);
         write(3 * MINUTE, 50_000);
-        assertThat(disk.used()).isBetween(MIB, 2 * MIB + MIB / 4);
+        assertThat(disk.used()).isBetween(MIB * 3 / 4, MIB * 3 / 2);
         assertThat(isShort()).isTrue();
     }
 

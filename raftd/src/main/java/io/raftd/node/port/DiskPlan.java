@@ -56,7 +56,7 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
 
     /** Returns the space that stays free, for all that is written before the node can react. */
     public long reserve() {
-        return Math.min(MAX_RESERVE_BYTES, (room() - used.superseded) / 8);
+        return Math.min(MAX_RESERVE_BYTES, besideSnapshots() / 4);
     }
 
     /** Returns the space for the snapshots. The old one stays until the next is complete. */
@@ -69,8 +69,12 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
                 + Math.max(used.unfinished, nextSnapshotBytes);
     }
 
+    private long besideSnapshots() {
+        return Math.max(0, room() - snapshotsLimit());
+    }
+
     private long shared() {
-        return Math.max(0, room() - reserve() - snapshotsLimit());
+        return besideSnapshots() - reserve();
     }
 
     public long logLimit() {

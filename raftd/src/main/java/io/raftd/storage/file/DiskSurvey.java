@@ -39,7 +39,9 @@ public final class DiskSurvey {
     /** Notes the free space, and returns whether it differs enough to call for a new plan. */
     public boolean observe(long freeBytes) {
         DiskPlan last = plan;
-        boolean differs = Math.abs(freeBytes - last.freeBytes()) > last.reserve() / 4;
+        // Without a reserve, not every write must cause a survey.
+        long step = (last.reserve() > 0 ? last.reserve() : last.freeBytes()) / 8;
+        boolean differs = Math.abs(freeBytes - last.freeBytes()) > step;
         if (differs) {
             outdated.set(true);
         }

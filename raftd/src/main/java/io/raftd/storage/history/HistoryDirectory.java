@@ -300,7 +300,9 @@ public final class HistoryDirectory implements HistoryFiles {
 
     @Override
     public long allowance() throws IOException {
-        return room.survey().refresh(directory).historyLimit();
+        long limit = room.survey().refresh(directory).historyLimit();
+        // The oldest file stays until its last change is dropped.
+        return Math.max(limit / 2, limit - fileBytes);
     }
 
     @Override
