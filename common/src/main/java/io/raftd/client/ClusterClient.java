@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * connections.
  */
 public final class ClusterClient implements Closeable {
+    private volatile @Nullable Consumer<String> onInterim;
     private final ClientOptions options;
     private final ClientEngine engine;
     private final RequestPipeline pipeline;
@@ -191,7 +192,13 @@ public final class ClusterClient implements Closeable {
         long now = engine.nanoTime();
         RetryingRequest retrying = new RetryingRequest(
                 engine.routes(), RetryPolicy.of(request), node, now, timeout.toNanos());
-        execute(retrying, request, body, now + timeout.toNanos());
+        Consumer<String> listener = onInterim;
+        Request sent = request;
+        if (listener != null) {
+            retrying.onInterim(listener);
+            sent = request.toBuilder().setPatient(true).build();
+        }
+        execute(retrying, sent, body, now + timeout.toNanos());
         return retrying.outcome();
     }
 
@@ -235,6 +242,14 @@ public final class ClusterClient implements Closeable {
         engine.execute(
                 pipeline,
                 new PendingCall(driver, request.toBuilder(), body.toByteArray(), deadline));
+    }
+
+    /**
+     * Lets requests outlast their timeout for as long as a node reports progress, as it does while
+     * it applies a large write. {@code listener} gets each report, and must not use this client.
+     */
+    public void waitWhileWorking(Consumer<String> listener) {
+        onInterim = listener;
     }
 
     /** Closes all connections. The pending requests of other threads finish as if interrupted. */

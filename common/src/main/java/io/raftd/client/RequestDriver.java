@@ -19,7 +19,12 @@ interface RequestDriver {
      * Returns whether this response is the node's last answer. Some requests get several answers.
      */
     default boolean isLastAnswer(Response response) {
-        return true;
+        return !response.getInterim();
+    }
+
+    /** Returns when the request times out, given the deadline with which it began. */
+    default long deadline(long initial) {
+        return initial;
     }
 
     /** Handles an answer to the request. */

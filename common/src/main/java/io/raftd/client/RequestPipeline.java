@@ -165,7 +165,8 @@ final class RequestPipeline {
 
     private void send(PendingCall call, NodeConnection to, long now) {
         Request request = call.request
-                .setTimeoutMs(ClientOptions.timeoutAtNode(call.deadline - now))
+                .setTimeoutMs(
+                        ClientOptions.timeoutAtNode(call.driver.deadline(call.deadline) - now))
                 .build();
         call.driver.sent(to.endpoint, now);
         if (to.accepts(request, call.body)) {

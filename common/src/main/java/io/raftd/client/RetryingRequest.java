@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,10 +54,12 @@ final class RetryingRequest implements RequestDriver {
     private final RetryPolicy policy;
     private final @Nullable String target;
     private final long start;
-    private final long deadline;
+    private final long timeout;
     private final RequestOutcome result;
     private final Map<Endpoint, PeerState> asked = new HashMap<>();
     private long hedgeDelay = HEDGE_DELAY;
+    private Consumer<String> onInterim = reason -> {};
+    private long deadline;
     private long lastSent;
 
     /** The leader according to the latest redirect. */
@@ -93,6 +96,7 @@ final class RetryingRequest implements RequestDriver {
         this.policy = policy;
         this.target = target;
         this.start = now;
+        this.timeout = timeout;
         this.deadline = now + timeout;
         this.result = new RequestOutcome(policy);
     }
@@ -134,6 +138,16 @@ final class RetryingRequest implements RequestDriver {
         hedgeDelay = delay;
     }
 
+    /** Sets who is told why the timeout has started anew. */
+    void onInterim(Consumer<String> listener) {
+        onInterim = listener;
+    }
+
+    @Override
+    public long deadline(long initial) {
+        return deadline;
+    }
+
     /** Returns the final outcome. Call this only after {@link RequestStep.End}. */
     Outcome outcome() {
         if (outcome == null) {
@@ -157,6 +171,12 @@ final class RetryingRequest implements RequestDriver {
     @Override
     public void answered(Endpoint from, Response response, byte[] body, long now) {
         if (outcome != null) {
+            return;
+        }
+        if (response.getInterim()) {
+            deadline = now + timeout;
+            lastSent = now;
+            onInterim.accept(response.getMessage());
             return;
         }
         PeerState at = at(from);
@@ -244,7 +264,7 @@ final class RetryingRequest implements RequestDriver {
      */
     private long clusterUndecidedUntil() {
         return target == null && routes.isClusterUndecided()
-                ? routes.firstNamedAt() + Math.min(HEDGE_DELAY, (deadline - start) / 4)
+                ? routes.firstNamedAt() + Math.min(HEDGE_DELAY, timeout / 4)
                 : Long.MIN_VALUE;
     }
 
@@ -262,7 +282,7 @@ final class RetryingRequest implements RequestDriver {
     private boolean isTooLateToRetry(long now) {
         return policy != RetryPolicy.READ
                 && result.isRefused()
-                && deadline - now < Math.min(RETRY_MARGIN, (deadline - start) / 4);
+                && deadline - now < Math.min(RETRY_MARGIN, timeout / 4);
     }
 
     /**
@@ -347,7 +367,7 @@ final class RetryingRequest implements RequestDriver {
 
     /** Returns the time from which the request connects to every node, whatever that costs. */
     private long impatientAt() {
-        return start + Math.min(HEDGE_DELAY, (deadline - start) / 4);
+        return start + Math.min(HEDGE_DELAY, timeout / 4);
     }
 
     /** Returns the time at which the next timer of this request expires. */
@@ -435,7 +455,7 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private void timeOut() {
-        String within = " within " + Phrases.duration((deadline - start) / MILLISECOND);
+        String within = " within " + Phrases.duration(timeout / MILLISECOND);
         String message = result.message();
         // Report "nothing changed" only if there was no leader. A node that answered "busy" may
         // still finish the requested work, such as a snapshot.

@@ -93,6 +93,19 @@ class RetryingRequestTest {
     }
 
     @Test
+    void interimResponseRestartsTheTimeoutAndSettlesNothing() {
+        openAll("a");
+        send(A);
+        now = TIMEOUT - MS;
+        Response interim = Response.newBuilder().setInterim(true).build();
+        assertThat(request.isLastAnswer(interim)).isFalse();
+        request.answered(A, interim, new byte[0], now);
+        assertThat(request.next(TIMEOUT + MS)).isInstanceOf(RequestStep.Wait.class);
+        now += TIMEOUT;
+        expectEnd(ErrorCode.UNKNOWN_OUTCOME);
+    }
+
+    @Test
     void triesAllNodesWithBackoffWhileThereIsNoLeader() {
         openAll(null);
         for (Endpoint each : List.of(A, B, C)) {

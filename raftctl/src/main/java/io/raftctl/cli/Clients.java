@@ -7,7 +7,9 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Creates clients with the addresses, credentials and timeouts of a command line. */
 public final class Clients {
@@ -21,9 +23,21 @@ public final class Clients {
         this.interruptNotice = interruptNotice;
     }
 
-    /** Creates a client whose timeout defaults to {@link Globals#REQUEST_TIMEOUT}. */
+    /**
+     * Creates a client whose timeout defaults to {@link Globals#REQUEST_TIMEOUT}. That default does
+     * not count while a node reports progress.
+     */
     public ClusterClient create() {
-        return create(Globals.REQUEST_TIMEOUT);
+        ClusterClient client = create(Globals.REQUEST_TIMEOUT);
+        if (!globals.hasTimeout()) {
+            Set<String> told = new HashSet<>();
+            client.waitWhileWorking(reason -> {
+                if (told.add(reason) && !globals.format().isJson()) {
+                    globals.say("Waiting: " + reason);
+                }
+            });
+        }
+        return client;
     }
 
     /**

@@ -160,7 +160,9 @@ public final class RestoreSteps {
      */
     public long commit(
             Request.Builder request, Restore.Commit.Builder step, UnaryOperator<Failure> advice) {
-        Request commit = request.setRestore(step().setCommit(step)).build();
+        Request commit = request.setRestore(step().setCommit(step))
+                .setPatient(!deadline.isLimited())
+                .build();
         // A commit that turns authentication on takes the right to repeat it.
         boolean locksOut = step.getAccounts().getEnabled();
         boolean mayBeCommitted = false;

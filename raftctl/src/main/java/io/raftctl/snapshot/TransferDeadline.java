@@ -50,6 +50,11 @@ final class TransferDeadline {
         stall = Deadline.after(stallTimeout);
     }
 
+    /** Returns whether the total time has a limit. */
+    boolean isLimited() {
+        return !timeout.equals(SnapshotTimeouts.NO_LIMIT);
+    }
+
     /** Returns whether the overall timeout has expired. */
     boolean isOver() {
         return overall.isOver();

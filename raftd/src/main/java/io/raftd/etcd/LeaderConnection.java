@@ -34,7 +34,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
 
     /**
      * How long to wait for the leader. A working leader answers every request within 5 s, even if
-     * the answer is only a timeout error.
+     * the answer is only a timeout error or an interim response.
      */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
 
@@ -116,7 +116,11 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     public void received(Frame frame) throws InvalidProtocolBufferException {
         Response response = Response.parseFrom(frame.header());
         Sent sent = unanswered.remove(frame.id());
-        if (sent != null) {
+        if (sent != null && response.getInterim()) {
+            unanswered.put(
+                    frame.id(),
+                    new Sent(sent.receiver, sent.bytes, loop.ticker().nanoTime()));
+        } else if (sent != null) {
             bytes -= sent.bytes;
             sent.receiver.receive(response, frame.body());
         }

@@ -153,7 +153,7 @@ public final class RequestRouter {
      * makes sure that no right has gone since this node's check.
      */
     private static Request onBehalfOf(Caller caller, Request request) {
-        Request.Builder forwarded = request.toBuilder().setCaller(caller.name());
+        Request.Builder forwarded = request.toBuilder().setCaller(caller.name()).setPatient(true);
         if (!caller.prefix().isEmpty() && request.hasTxn()) {
             forwarded.getTxnBuilder().setPrefix(caller.prefix());
         }

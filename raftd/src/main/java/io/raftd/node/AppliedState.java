@@ -27,6 +27,7 @@ final class AppliedState {
     /** Whether the machine is discarded, and the one that replaces it is being loaded. */
     private boolean loading;
 
+    private long slices;
     private StateMachine machine;
     private long applied;
     private @Nullable Entry last;
@@ -90,6 +91,11 @@ final class AppliedState {
         return withinEntry;
     }
 
+    /** Returns how many turns have got further with a large entry without finishing it. */
+    long slices() {
+        return slices;
+    }
+
     /** Queues more committed entries, and applies the oldest ones as far as the quota goes. */
     void apply(List<Entry> more, Quota quota, BiConsumer<Entry, Result> finished) {
         committed.addAll(more);
@@ -100,7 +106,9 @@ final class AppliedState {
                 throw new IllegalStateException("cannot apply entry " + e
                         + ", because the last applied index is " + applied);
             }
+            long before = quota.left();
             Result result = machine.apply(e, quota);
+            slices += withinEntry && result == null && quota.left() < before ? 1 : 0;
             withinEntry = result == null;
             if (result == null) {
                 waiting = quota.isWaiting();

@@ -116,9 +116,10 @@ public record NodeStatus(
      * @param digestIndex the highest applied index that is a multiple of {@value Node#DIGEST_EVERY}
      * @param clusterTimeMs the cluster time. Leaders use this clock for the timestamps of log
      *     entries.
+     * @param slices a count that rises while a large entry is being applied
      */
     public record MachineStatus(
-            long digest, long digestIndex, long clusterTimeMs, StateSize size) {}
+            long slices, long digest, long digestIndex, long clusterTimeMs, StateSize size) {}
 
     /**
      * Problems that need an operator.

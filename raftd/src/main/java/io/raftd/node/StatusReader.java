@@ -48,6 +48,7 @@ final class StatusReader {
                         0,
                         0,
                         0,
+                        0,
                         new StateSize(
                                 0,
                                 options.state().maxBytes(),
@@ -85,6 +86,7 @@ final class StatusReader {
                         c.levelRaiser.usableLevel()),
                 c.snapshots.status(),
                 new NodeStatus.MachineStatus(
+                        c.machine.slices(),
                         c.machine.recordedDigest(),
                         c.machine.digestIndex(),
                         raft.clusterTimeMs(),

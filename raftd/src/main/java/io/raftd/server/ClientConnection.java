@@ -280,7 +280,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @Override
     public void await(ClientRequest<?> pending) {
-        checkBy(pending.deadline());
+        checkBy(pending.nextCheck());
         waiting.put(pending.id(), pending);
         waitingBytes += pending.bytes();
         updateAutoRead();
@@ -333,7 +333,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
     }
 
-    /** Sends one more response to a watch request, which gets a stream of responses. */
+    /** Sends one more response to a request that gets several, such as a watch. */
     void stream(long id, ClientResponse response) {
         write(response.frame(id));
     }
@@ -405,10 +405,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     void expire(long now, NodeStatus status) {
         check = null;
         for (ClientRequest<?> pending : List.copyOf(waiting.values())) {
+            ClientResponse interim =
+                    pending.isPatient() ? pending.extend(now, service.appliedAt()) : null;
+            if (interim != null) {
+                stream(pending.id(), interim);
+            }
             if (pending.deadline() - now <= 0) {
                 pending.expire(status);
             } else {
-                checkBy(pending.deadline());
+                checkBy(pending.nextCheck());
             }
         }
         watches.reportProgress(now, status.leader() != null);

@@ -70,6 +70,8 @@ public final class ClientService implements AutoCloseable {
 
     private long announcedConfiguration;
     private long checkNumber;
+    private long slices;
+    private long appliedAt;
 
     /**
      * A scheduled call of {@link ClientConnection#expire}. {@code due} is the earliest time for the
@@ -104,6 +106,7 @@ public final class ClientService implements AutoCloseable {
         this.pools = pools;
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
+        appliedAt = ticker.nanoTime();
         answers = new MemoryPool(pools.answerBytes());
         gate().onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
         local = new LocalRequests(
@@ -156,6 +159,10 @@ public final class ClientService implements AutoCloseable {
             due.add(Objects.requireNonNull(checks.pollFirst()).connection);
         }
         NodeStatus current = status.get();
+        if (current.machine().slices() != slices) {
+            slices = current.machine().slices();
+            appliedAt = now;
+        }
         due.forEach(c -> c.expire(now, current));
         local.expire(now, current);
         if (current.membership().index() != announcedConfiguration) {
@@ -164,6 +171,11 @@ public final class ClientService implements AutoCloseable {
             List.copyOf(connections).forEach(c -> c.welcome(update));
             flush();
         }
+    }
+
+    /** Returns when the node was last seen to get further with a large entry. */
+    long appliedAt() {
+        return appliedAt;
     }
 
     Check schedule(ClientConnection connection, long due) {

@@ -85,6 +85,8 @@ public final class LocalRequests {
 
     void expire(long now, NodeStatus status) {
         if (!waiting.isEmpty()) {
+            // etcd's clients set deadlines of their own, and need no interim response.
+            waiting.forEach(pending -> pending.extend(now, service.appliedAt()));
             waiting.stream()
                     .filter(pending -> pending.deadline() - now <= 0)
                     .toList()

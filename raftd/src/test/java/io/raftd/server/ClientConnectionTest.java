@@ -56,6 +56,24 @@ class ClientConnectionTest {
     }
 
     @Test
+    void onlyAPatientWriteOutlastsItsTimeoutAndOnlyWhileALargeEntryAdvances() {
+        client.writeInbound(frame(1, put(1, "k").setTimeoutMs(1000), VALUE));
+        client.writeInbound(frame(2, put(2, "k").setPatient(true), VALUE));
+        long now = server.nanoTime();
+        for (int i = 0; i < 10; i++) {
+            server.slices++;
+            now += ClientService.DEFAULT_TIMEOUT_NS / 2;
+            server.service.sweep(now);
+            if (i == 0) {
+                expect(client, 1, ErrorCode.UNKNOWN_OUTCOME);
+            }
+            assertThat(expect(client, 2, ErrorCode.OK).getInterim()).isTrue();
+        }
+        server.service.sweep(now + ClientService.DEFAULT_TIMEOUT_NS);
+        expect(client, 2, ErrorCode.UNKNOWN_OUTCOME);
+    }
+
+    @Test
     void answersBusyWhenInboxIsFull() {
         server.inboxFull = true;
         client.writeInbound(frame(1, put(1, "k"), VALUE));

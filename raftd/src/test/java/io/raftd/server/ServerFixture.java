@@ -93,6 +93,7 @@ final class ServerFixture {
 
     final MemoryJournal journal = new MemoryJournal();
     long configurationIndex = 1;
+    long slices;
     boolean inboxFull;
     boolean diskFull;
 
@@ -242,6 +243,7 @@ final class ServerFixture {
                         0,
                         ""),
                 new NodeStatus.MachineStatus(
+                        slices,
                         0xfeedL,
                         16,
                         1234,

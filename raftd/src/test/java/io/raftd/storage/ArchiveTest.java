@@ -181,6 +181,15 @@ class ArchiveTest {
     }
 
     @Test
+    void aPinLastsWhileItsReaderGetsFurther() throws IOException {
+        long now = 2 * DAY + last(log).wallTimeMs();
+        for (int minute = 0; minute <= 90; minute++) {
+            assertThat(archive.snapshot(31, minute, 1)).hasSize(1);
+            archive.prune(now + minute * 60_000L);
+        }
+    }
+
+    @Test
     void oldFilesGoAndTheirSpaceWithThem() throws IOException {
         archive.prune(2 * DAY + PeerSnapshot.point(last(log)).wallTimeMs());
         assertThat(archived()).isEmpty();

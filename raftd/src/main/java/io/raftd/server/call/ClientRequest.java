@@ -10,14 +10,15 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.server.access.Gate;
-
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pending client request. The client gets one response: the node's answer, or an error if the
- * deadline passes first.
+ * deadline passes first. Work that grows with the data can {@link #extend} the deadline.
  */
 public final class ClientRequest<T> implements Reply<T> {
     /** The kind of request. The kind determines which error the client gets on a timeout. */
@@ -40,6 +41,9 @@ public final class ClientRequest<T> implements Reply<T> {
     public static final Refusal INBOX_FULL = new Refusal(
             Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
 
+    /** How often within its timeout a patient request is checked for progress. */
+    private static final int CHECKS = 4;
+
     private final RequestOrigin connection;
     private final Arrival arrival;
     private final Kind kind;
@@ -47,6 +51,11 @@ public final class ClientRequest<T> implements Reply<T> {
     /** Whether only this node's own work is left: the quorum has confirmed the read. */
     private boolean confirmed;
 
+    /** Whether the confirmed read has got further since {@link #checkedAt}. */
+    private boolean advanced;
+
+    private long checkedAt;
+    private long deadline;
     private boolean ended;
     private boolean counted;
 
@@ -59,6 +68,8 @@ public final class ClientRequest<T> implements Reply<T> {
         this.arrival = arrival;
         this.kind = kind;
         this.answer = answer;
+        checkedAt = arrival.time;
+        deadline = arrival.deadline;
     }
 
     /**
@@ -136,7 +147,54 @@ public final class ClientRequest<T> implements Reply<T> {
     }
 
     public long deadline() {
-        return arrival.deadline;
+        return deadline;
+    }
+
+    /** Returns whether the client takes interim responses. */
+    public boolean isPatient() {
+        return arrival.clearance.request.getPatient();
+    }
+
+    /** Returns when the request has to be extended or expired next. */
+    public long nextCheck() {
+        return isPatient()
+                ? checkedAt + Math.min(timeout() / CHECKS, deadline - checkedAt)
+                : deadline;
+    }
+
+    private long timeout() {
+        return arrival.deadline - arrival.time;
+    }
+
+    /** Notes that the node has worked on the answer to this read. */
+    public void advance() {
+        advanced = true;
+    }
+
+    /**
+     * Restarts the timeout if a check is due and finds progress.
+     *
+     * @param appliedAt when the node last got further with a large entry
+     * @return the interim response, or null if the deadline stays
+     */
+    public @Nullable ClientResponse extend(long now, long appliedAt) {
+        if (now - checkedAt < timeout() / CHECKS) {
+            return null;
+        }
+        boolean waitsForLog = kind == Kind.WRITE || kind == Kind.READ;
+        boolean progress = confirmed ? advanced : waitsForLog && appliedAt - checkedAt > 0;
+        checkedAt = now;
+        advanced = false;
+        if (!progress) {
+            return null;
+        }
+        deadline = now + timeout();
+        return ClientResponse.of(Response.newBuilder()
+                .setInterim(true)
+                .setMessage(
+                        confirmed
+                                ? "the node is reading many keys"
+                                : "the cluster is applying a large write"));
     }
 
     @Override

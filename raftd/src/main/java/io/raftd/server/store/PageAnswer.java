@@ -76,6 +76,7 @@ public abstract class PageAnswer implements Job {
         if (reader.isClosed()) {
             return false;
         }
+        context.request.advance();
         ClientResponse response =
                 context.request.isAnswered() ? ClientResponse.TOO_LATE : fill(quota);
         if (response != null) {

@@ -116,7 +116,7 @@ public final class ArchiveDirectory implements Archive {
                     .filter(each -> each.index() == index && index > 0)
                     .findFirst()
                     .orElseThrow(() -> new NoSuchFileException("the snapshot at index " + index));
-            pins.read(index);
+            pins.readState(index, offset);
             ByteBuffer bytes = ByteBuffer.allocate(maxBytes);
             return Arrays.copyOf(bytes.array(), files.read(state.file(), offset, bytes));
         });
@@ -125,7 +125,7 @@ public final class ArchiveDirectory implements Archive {
     @Override
     public List<Entry> entries(long from, long to, int maxBytes) throws IOException {
         return with((files, found) -> {
-            found.baseOf(from).ifPresent(base -> pins.read(base.index()));
+            found.baseOf(from).ifPresent(base -> pins.readLog(base.index(), from));
             return read(files, found, from, to, maxBytes);
         });
     }
