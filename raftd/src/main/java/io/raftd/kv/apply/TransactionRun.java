@@ -249,7 +249,7 @@ public final class TransactionRun implements Task<CommandResult> {
             }
             byte[] key = cursor.key();
             removed.offer(cursor::item);
-            keys.delete(key);
+            keys.deleteExisting(key);
             deleted++;
             if (!range.isSingle()) {
                 deleteFirst(range, removed);

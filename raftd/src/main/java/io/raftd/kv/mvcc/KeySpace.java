@@ -343,9 +343,14 @@ public final class KeySpace {
         if (table.tree().find(key) == null) {
             return false;
         }
+        deleteExisting(key);
+        return true;
+    }
+
+    /** Deletes a key that the caller has just found. */
+    public void deleteExisting(byte[] key) {
         beginRevision();
         table.update(key, old -> keepsHistory() ? record(key, old, null) : null);
-        return true;
     }
 
     private void beginRevision() {

@@ -18,6 +18,9 @@ public final class KeyTree {
 
     private TreeNode root;
 
+    /** The indexes of the children that lead to the leaf being updated. The root's is lowest. */
+    private long path;
+
     /** Computes a key's next cell from its current one. Null stands for an absent key. */
     @FunctionalInterface
     public interface Update {
@@ -136,7 +139,7 @@ public final class KeyTree {
         updateLeaf(leaf, key, update);
         // The branches depend only on these three, which most overwrites leave as they are.
         if (leaf.size != size || leaf.newestCreation != newestCreation || leaf.fill() != fill) {
-            rebalance(key, leaf.size - size);
+            rebalance(leaf.size - size);
         }
     }
 
@@ -144,8 +147,11 @@ public final class KeyTree {
     private TreeLeaf writableLeaf(byte[] key) {
         root = writable(root);
         TreeNode node = root;
-        while (node instanceof TreeBranch branch) {
-            node = writableChild(branch, branch.indexOf(key));
+        path = 0;
+        for (int shift = 0; node instanceof TreeBranch branch; shift += TreeBranch.INDEX_BITS) {
+            int i = branch.indexOf(key);
+            path |= (long) i << shift;
+            node = writableChild(branch, i);
         }
         return (TreeLeaf) node;
     }
@@ -166,9 +172,9 @@ public final class KeyTree {
         }
     }
 
-    /** Updates the nodes above a key's leaf, which has gained {@code added} keys. */
-    private void rebalance(byte[] key, long added) {
-        rebalance(root, key, added);
+    /** Updates the nodes above the updated leaf, which has gained {@code added} keys. */
+    private void rebalance(long added) {
+        rebalance(root, path, added);
         if (root.fill() >= 100) {
             TreeBranch parent = new TreeBranch(generations.current(), root);
             parent.splitChild(0, generations.current());
@@ -179,13 +185,13 @@ public final class KeyTree {
         }
     }
 
-    private void rebalance(TreeNode node, byte[] key, long added) {
+    private void rebalance(TreeNode node, long indexes, long added) {
         if (!(node instanceof TreeBranch branch)) {
             return;
         }
-        int i = branch.indexOf(key);
+        int i = (int) indexes & (1 << TreeBranch.INDEX_BITS) - 1;
         TreeNode child = branch.child(i);
-        rebalance(child, key, added);
+        rebalance(child, indexes >>> TreeBranch.INDEX_BITS, added);
         branch.size += added;
         branch.newestCreation = Math.max(branch.newestCreation, child.newestCreation);
         if (child.size == 0) {

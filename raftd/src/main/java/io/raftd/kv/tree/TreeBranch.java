@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * searches by heads.
  */
 final class TreeBranch extends TreeNode {
-    private static final int CAPACITY = 64;
+    /** A long holds the indexes of ten levels, which no tree reaches. */
+    static final int INDEX_BITS = 6;
+
+    private static final int CAPACITY = 1 << INDEX_BITS;
 
     private final byte[][] separators = new byte[CAPACITY][];
     private final TreeNode[] children = new TreeNode[CAPACITY];
