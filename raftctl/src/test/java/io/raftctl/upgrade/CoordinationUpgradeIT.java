@@ -20,10 +20,11 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Rolls a cluster from the release of its feature level to this one and back, while clients of both
@@ -56,17 +57,9 @@ class CoordinationUpgradeIT {
         watchers.forEach(EtcdWatcher::close);
     }
 
-    @Test
-    void locksStayExclusiveAndWatchesMissNothingAtLevel2() throws Exception {
-        rollAndReturn(2);
-    }
-
-    @Test
-    void locksStayExclusiveAndWatchesMissNothingAtLevel3() throws Exception {
-        rollAndReturn(3);
-    }
-
-    private void rollAndReturn(int level) throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void locksStayExclusiveAndWatchesMissNothing(int level) throws Exception {
         Release earlier = Release.ofLevel(level);
         daemons.bootstrap(NODES.size(), node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();

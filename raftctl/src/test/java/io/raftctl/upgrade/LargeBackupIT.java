@@ -27,7 +27,7 @@ class LargeBackupIT {
     Path temp;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2, 3, 4})
     void readsWhatTheReleaseOfALevelWrote(int level) throws IOException, InterruptedException {
         daemons.bootstrap(1, node -> {
             node.use(Release.ofLevel(level).checkout());

@@ -5,6 +5,7 @@ import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.Expect;
 import io.raftd.kv.command.Comparison;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.MvccCommand.Compact;
 import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Fenced;
@@ -34,8 +35,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A seeded log with every command of feature level 2 or 3, on enough keys to fill many pages and
- * chunks. It depends only on the seed and on the results of its earlier entries.
+ * A seeded log with every command of feature level 2 or 3, and at level 4 with trims of the
+ * history, on enough keys to fill many pages and chunks. It depends only on the seed and on the
+ * results of its earlier entries.
  */
 final class RandomLog {
     private static final int KEYS = 3000;
@@ -91,6 +93,9 @@ final class RandomLog {
     private Command command() {
         if (oneIn(400)) {
             return restore();
+        }
+        if (level >= 4 && oneIn(400)) {
+            return new MvccCommand.TrimHistory(oldRevision());
         }
         return switch (random.nextInt(40)) {
             case 0, 1, 2, 3 -> new Grant(oneIn(8) ? 0 : lease(), 1 + random.nextInt(8000), owner());

@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A released node and a new one must agree on every result, event, digest and snapshot of a log.
@@ -76,18 +76,9 @@ class ReleasedStoreTest {
     }
 
     @Tag("upgrade")
-    @Test
-    void agreesWithReleasedClassesAtLevel2() throws Exception {
-        compareWithRelease(2);
-    }
-
-    @Tag("upgrade")
-    @Test
-    void agreesWithReleasedClassesAtLevel3() throws Exception {
-        compareWithRelease(3);
-    }
-
-    private static void compareWithRelease(int level) throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void agreesWithReleasedClasses(int level) throws Exception {
         Path built = Releases.ofLevel(level);
         URL[] classes = {
             built.resolve("raftd/target/classes").toUri().toURL(),
@@ -184,7 +175,8 @@ class ReleasedStoreTest {
         @Override
         public byte[] snapshot() throws IOException {
             byte[] bytes = TestLog.snapshot(store.view());
-            if (random.nextBoolean()) {
+            // The snapshot of a trimmed history lacks the changes.
+            if (random.nextBoolean() && bytes[0] != StateCodec.TRIMMED) {
                 store = StateCodec.read(new ByteArrayInputStream(bytes));
             }
             return bytes;
@@ -207,8 +199,10 @@ class ReleasedStoreTest {
         private final Method apply;
         private final Method query;
         private final Method write;
+        private final int level;
 
         OldStore(ClassLoader released, int level) throws ReflectiveOperationException {
+            this.level = level;
             String commands = level < 3 ? "io.raftd.kv" : "io.raftd.kv.command";
             String ports = level < 3 ? "io.raftd.node" : "io.raftd.node.port";
             Class<?> type = released.loadClass("io.raftd.kv.KeyValueStore");
@@ -256,7 +250,20 @@ class ReleasedStoreTest {
             Object reader = call(store, "reader");
             long first = Math.max(from, (Long) call(reader, "oldestRevision"));
             List<Object> events = new ArrayList<>();
-            if ((Boolean) call(reader, "keepsHistory") && first <= revision()) {
+            if (!(Boolean) call(reader, "keepsHistory") || first > revision()) {
+                return events;
+            }
+            if (level >= 4) {
+                Class<?> quota = store.getClass().getClassLoader().loadClass(Quota.class.getName());
+                Object unlimited = quota.getConstructor(long.class).newInstance(Long.MAX_VALUE);
+                Object cursor = reader.getClass()
+                        .getMethod("changes", long.class, long.class)
+                        .invoke(reader, first, 0);
+                Method advance = cursor.getClass().getMethod("advance", quota);
+                while ((Boolean) advance.invoke(cursor, unlimited)) {
+                    events.add(call(cursor, "change"));
+                }
+            } else {
                 try (AutoCloseable history = (AutoCloseable) call(reader, "history")) {
                     Object cursor = history.getClass()
                             .getMethod("cursor", long.class, long.class)
