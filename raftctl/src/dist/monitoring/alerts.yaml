@@ -94,6 +94,15 @@ groups:
           summary: "{{ $labels.instance }} has a disk that hangs, or takes seconds for a write"
           description: "next: raftctl doctor"
 
+      - alert: RaftdFilesLost
+        expr: raftd_alarm{code=~"files_lost|directory_lost"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has lost files, and would not start again"
+          description: "next: do not stop it; run raftctl doctor"
+
       - alert: RaftdFollowerStalled
         expr: raftd_alarm{code="stalled"} == 1
         for: 1m
@@ -214,6 +223,7 @@ groups:
         expr: |
           raftd_alarm{code!~"not_formed|no_leader|writes_refused|diverged|unreachable|low_disk",
             code!~"writes_stalled|disk_stalled|stalled|no_connection|keeps_failing",
+            code!~"files_lost|directory_lost",
             code!~"state_size|certificate_expires|certificate_unusable|backup_overdue"} == 1
         for: 10m
         labels:

@@ -40,6 +40,7 @@ final class RecoveryGuide implements Document {
             safe("raftd exits 69: no space left", "free some space, then start raftd again"),
             safe("The leader's disk is full", "raftctl leader transfer, then free some space"),
             safe("The leader is stuck or slow", "raftctl leader transfer"),
+            safe("A running node has lost files", "keep it running, and run raftctl doctor"),
             new Remedy(
                     "A quorum is lost for good",
                     "maybe the last writes",

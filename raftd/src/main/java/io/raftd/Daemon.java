@@ -21,6 +21,7 @@ import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.NodeSample;
 import io.raftd.monitoring.NodeTotals;
 import io.raftd.names.EventType;
+import io.raftd.node.LostFiles;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
@@ -49,6 +50,7 @@ import io.raftd.server.events.ClockRecorder;
 import io.raftd.server.events.DiskWarnings;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.events.EventLog;
+import io.raftd.server.events.FileWarnings;
 import io.raftd.server.events.QuorumRecorder;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
@@ -71,6 +73,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -144,6 +147,8 @@ final class Daemon {
     /** The node's latest term, for use by other threads. */
     private volatile long term;
 
+    private volatile boolean repairing;
+
     /**
      * The storage and the settings that the node starts with.
      *
@@ -200,8 +205,8 @@ final class Daemon {
         ExecutorService background =
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         boolean member = opened.recovered().isMember();
-        grace = new UpgradeGrace(config.data(), member, background);
-        memberLimits = new MemberLimitsFile(config.data(), background);
+        grace = new UpgradeGrace(config.data(), member, inDirectory(background));
+        memberLimits = new MemberLimitsFile(config.data(), inDirectory(background));
         housekeeping = housekeeping(start, background);
         NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
@@ -234,7 +239,7 @@ final class Daemon {
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();
-        RightsRevisionFile rights = new RightsRevisionFile(config.data(), background);
+        RightsRevisionFile rights = new RightsRevisionFile(config.data(), inDirectory(background));
         services.gate().remember(rights.read(), rights::save);
         logins = new PasswordLogins(
                 services.gate(), access.passwords(), config.limits().tokenTtl());
@@ -258,6 +263,7 @@ final class Daemon {
                 ports,
                 loop.ticker().nanoTime());
         node.observe(tracer);
+        node.listen(new FileWarnings(recorder, config.data()));
         node.recall(memberLimits.limits());
         // What the autopilot mends wakes nobody up.
         mended = config.seeds().autopilot() ? start.snapshotDamage : "";
@@ -372,7 +378,25 @@ final class Daemon {
 
     private Housekeeping housekeeping(Start start, ExecutorService background) {
         return new Housekeeping(
-                config.housekeeping(), start.settings, background, this::answerOnLoop);
+                config.housekeeping(),
+                start.settings,
+                background,
+                inDirectory(background),
+                this::answerOnLoop);
+    }
+
+    /** Returns an executor for writes to the data directory, which waits while that is lost. */
+    private Executor inDirectory(Executor background) {
+        return write -> background.execute(() -> {
+            if (storage.isLost()) {
+                loop.schedule(
+                        () -> inDirectory(background).execute(write),
+                        CHECK_MS,
+                        TimeUnit.MILLISECONDS);
+            } else {
+                write.run();
+            }
+        });
     }
 
     private EventJournal journal(Start start, Consumer<Throwable> broken) {
@@ -561,6 +585,7 @@ final class Daemon {
             archive.prune();
         }
         term = node.term();
+        repairing = node.isRepairing();
         if (node.isRemoved()) {
             nodeLoop.stop();
             journal.record(EventType.REMOVED, term, Map.of());
@@ -576,6 +601,11 @@ final class Daemon {
     CompletableFuture<Void> stop() {
         loop.execute(shutdown::begin);
         return stopped;
+    }
+
+    /** See {@link Node#isRepairing}. Any thread may call this. */
+    boolean isRepairing() {
+        return repairing;
     }
 
     private final class Parts implements Shutdown.Parts {
@@ -594,6 +624,14 @@ final class Daemon {
         @Override
         public void close() {
             nodeLoop.stop();
+            LostFiles lost = status().alarms().lostFiles();
+            if (lost.isBeyondRepair()) {
+                log.error(
+                        "{}",
+                        Advice.of(
+                                "stopping without a complete data directory: " + lost.text(),
+                                "before you stop another node: raftctl doctor"));
+            }
             clients.close();
             etcd.close();
             links.close();

@@ -62,7 +62,8 @@ final class Service {
     private static final Logger log = LoggerFactory.getLogger(Service.class);
 
     /**
-     * The time allowed for a graceful stop. The process must exit within five seconds of a signal.
+     * The time allowed for a graceful stop. The process must exit within five seconds of a signal,
+     * unless it is writing lost files anew.
      */
     private static final long STOP_MS = 4500;
 
@@ -300,7 +301,17 @@ final class Service {
             return;
         }
         monitors.forEach(NodeMonitor::stopping);
-        running.stop().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
+        awaitStop(running, running.stop());
+    }
+
+    private void awaitStop(Daemon running, CompletableFuture<Void> stopped) {
+        stopped.copy().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
+            if (late != null && running.isRepairing()) {
+                log.warn("still writing lost files anew; a second signal would leave them lost");
+                monitors.forEach(NodeMonitor::stopDelayed);
+                awaitStop(running, stopped);
+                return;
+            }
             if (late != null) {
                 log.warn("the disk is still busy after {} ms; exiting anyway", STOP_MS);
             }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sequence of a graceful stop: transfer leadership, let accepted writes finish, and close. Each
- * wait has a time limit. All methods run on the event loop.
+ * The sequence of a graceful stop: transfer leadership, let accepted writes finish, check the
+ * files, and close. The first two waits have time limits. All methods run on the event loop.
  */
 final class Shutdown {
     private static final Logger log = LoggerFactory.getLogger(Shutdown.class);
@@ -35,6 +35,7 @@ final class Shutdown {
         RUNNING,
         TRANSFERRING_LEADERSHIP,
         DRAINING,
+        CHECKING_FILES,
         CLOSED
     }
 
@@ -73,7 +74,11 @@ final class Shutdown {
             drain();
         }
         if (phase == Phase.DRAINING && parts.isDrained()) {
-            close();
+            checkFiles();
+        }
+        if (phase == Phase.CHECKING_FILES && node.canStop()) {
+            phase = Phase.CLOSED;
+            parts.close();
         }
     }
 
@@ -86,14 +91,15 @@ final class Shutdown {
         if (phase == Phase.TRANSFERRING_LEADERSHIP) {
             phase = Phase.DRAINING;
             nodeLoop.request();
-            loop.schedule(this::close, DRAIN_MS, TimeUnit.MILLISECONDS);
+            loop.schedule(this::checkFiles, DRAIN_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void close() {
+    private void checkFiles() {
         if (phase == Phase.DRAINING) {
-            phase = Phase.CLOSED;
-            parts.close();
+            phase = Phase.CHECKING_FILES;
+            node.checkFilesBeforeStop();
+            nodeLoop.request();
         }
     }
 

@@ -15,6 +15,8 @@ public enum AlarmCode implements Named {
     RULE_MATCHES_NOTHING("useless rule"),
     DISK_STALLED("disk stalled"),
     SNAPSHOT_DAMAGED("bad snapshot"),
+    FILES_LOST("files lost"),
+    DIRECTORY_LOST("no directory"),
     UNKNOWN("alarm");
 
     /** A few words for a table cell. */
@@ -26,7 +28,10 @@ public enum AlarmCode implements Named {
 
     /** Returns whether the node has stopped doing its work. */
     public boolean isCritical() {
-        return this == NO_SPACE || this == DIVERGED || this == DISK_STALLED;
+        return this == NO_SPACE
+                || this == DIVERGED
+                || this == DISK_STALLED
+                || this == DIRECTORY_LOST;
     }
 
     @Override

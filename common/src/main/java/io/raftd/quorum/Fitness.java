@@ -10,7 +10,10 @@ public enum Fitness {
     REBUILDING("is rebuilding its log"),
     /** It answers the leader, but stores nothing of what it lacks. */
     STALLED("does not store new entries"),
-    LAGGING("has not caught up");
+    LAGGING("has not caught up"),
+    /** It stores new entries, but could not start again. */
+    FILES_LOST("has lost files"),
+    DIRECTORY_LOST("has lost its data directory");
 
     /** Follows the member's name in a sentence. */
     public final String phrase;

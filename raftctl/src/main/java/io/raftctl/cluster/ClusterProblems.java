@@ -93,7 +93,15 @@ public final class ClusterProblems {
                     ? reason.code() + ": " + reason.message() + "; "
                             + Steps.firstLine(alarm.steps())
                     : brief;
-            return new ClusterProblem(alarm.critical(), line, brief, alarm.steps());
+            boolean lostData = reason.code() == Reason.Code.FILES_LOST
+                    || reason.code() == Reason.Code.DIRECTORY_LOST;
+            return new ClusterProblem(
+                    alarm.critical(),
+                    line,
+                    brief,
+                    lostData && alarm.critical() && view.quorum() != null
+                            ? advice.of(reason)
+                            : alarm.steps());
         }
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {

@@ -25,7 +25,7 @@ public record MemberAdvice(ClusterView view) {
     /** A node that has answered the leader within this time is still running. */
     private static final long RUNNING_MS = 500;
 
-    private boolean canChange() {
+    boolean canChange() {
         return view.hasCommittedMembers()
                 && view.health() != Health.UNAVAILABLE
                 && view.voters().canCommit();

@@ -61,7 +61,8 @@ public final class MemberLookup {
                         || member.witness() != null
                         || newAddress(view, member) != null)
                 && !member.isRebuilding()
-                && !member.isDamaged();
+                && !member.isDamaged()
+                && !member.hasLostDirectory();
     }
 
     /**

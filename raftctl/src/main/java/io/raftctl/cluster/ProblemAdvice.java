@@ -45,7 +45,7 @@ record ProblemAdvice(
         NodeView node = MemberLookup.subject(view, reason);
         return switch (reason.code()) {
             case NOT_FORMED -> notFormed();
-            case NO_QUORUM, NO_LEADER -> members().noLeader();
+            case NO_QUORUM, NO_LEADER -> new RescueAdvice(view).before(members().noLeader());
             case WRITES_REFUSED ->
                 List.of(Step.deed(
                                 Deed.FREE_DISK,
@@ -85,6 +85,8 @@ record ProblemAdvice(
                     RELOAD_FAILED,
                     SNAPSHOT_DAMAGED,
                     RULE_MATCHES_NOTHING -> List.of();
+            case FILES_LOST, DIRECTORY_LOST ->
+                node == null ? List.of() : new RescueAdvice(view).of(node);
             case DIVERGED -> List.of(Step.run("log", "compare"));
             case BACKUP_OVERDUE ->
                 List.of(

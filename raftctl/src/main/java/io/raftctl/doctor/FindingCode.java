@@ -25,6 +25,8 @@ enum FindingCode {
     /** A node raises an alarm, such as NO_SPACE. */
     ALARM(ERROR),
     DISK_STALLED(ERROR),
+    DIRECTORY_LOST(ERROR),
+    FILES_LOST(ERROR),
 
     UNREACHABLE(WARNING),
     /** A member's actual address differs from its configured address. */

@@ -83,7 +83,10 @@ final class JournalCheck implements DoctorCheck {
             findings.add(Finding.of(
                             recovered ? FindingCode.STORAGE_RECOVERED : FindingCode.STORAGE_FAULT,
                             node,
-                            node + " had a disk error "
+                            node
+                                    + (fault.says("kind", "files_lost")
+                                            ? " lost files "
+                                            : " had a disk error ")
                                     + Phrases.duration(ageMs(facts, fault)) + " ago"
                                     + (recovered ? " and has recovered: " : ": ")
                                     + fault.text("message"),

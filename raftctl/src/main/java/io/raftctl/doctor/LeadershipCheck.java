@@ -29,7 +29,7 @@ final class LeadershipCheck implements DoctorCheck {
         if (leader != null) {
             for (Answer member : facts.members()) {
                 Finding disagreement = disagreement(leader.status(), member);
-                if (disagreement != null) {
+                if (disagreement != null && !member.node().hasLostDirectory()) {
                     findings.add(disagreement);
                 }
             }

@@ -102,10 +102,13 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             }
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
-                if (old.isDamaged()) {
+                if (old.isDamaged() || old.isBeyondRepair()) {
                     throw new Failure(
                                     ErrorCode.REFUSED,
-                                    id + " still has its disk, whose files are damaged")
+                                    id
+                                            + (old.isDamaged()
+                                                    ? " still has its disk, whose files are damaged"
+                                                    : " still runs, although its files are lost"))
                             .withNext(
                                     Step.run("doctor"),
                                     Step.note("to replace the disk, start " + id

@@ -18,6 +18,7 @@ import io.raftd.text.Step;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot take}: triggers a snapshot on one node or on every cluster member. */
@@ -91,6 +92,13 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
     }
 
     private SnapshotRow take(ClusterProbe probe, NodeView from) {
+        if (from.isBeyondRepair()) {
+            throw new Failure(
+                            ErrorCode.FAILED,
+                            from.name() + " cannot store a snapshot: "
+                                    + Objects.requireNonNull(from.status()).getLostFiles())
+                    .withNext(Step.run("doctor"));
+        }
         RemoteSnapshots snapshots =
                 new RemoteSnapshots(probe, from.name(), timeouts.begin(globals()));
         try (ProgressReporter progress = globals().progress()) {

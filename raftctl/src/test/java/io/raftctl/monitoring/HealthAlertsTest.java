@@ -67,6 +67,7 @@ class HealthAlertsTest {
                                 .setLastContactMs(60_000));
             case LAGGING ->
                 one("RaftdPeerBehind", n -> n.leader.getPeersBuilder(0).setMatchIndex(1));
+            case FILES_LOST, DIRECTORY_LOST -> alarm("RaftdFilesLost", reason.name());
             case DISK_STALLED -> alarm("RaftdDiskStalled", reason.name());
             case STALLED ->
                 one(

@@ -128,6 +128,11 @@ public final class PacedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
+        return snapshots.measure(point, state);
+    }
+
+    @Override
     public void verify(Snapshot snapshot) throws IOException {
         snapshots.verify(snapshot);
     }

@@ -419,11 +419,20 @@ public final class KeyValueStore implements StateMachine {
         return snapshot();
     }
 
+    @Override
+    public View viewOfMemory() {
+        return snapshot(false);
+    }
+
     StoreSnapshot snapshot() {
+        return snapshot(true);
+    }
+
+    private StoreSnapshot snapshot(boolean withFiles) {
         if (applying != null) {
             throw new IllegalStateException("entry " + keys.index() + " is only partly applied");
         }
-        StoreSnapshot snapshot = new StoreSnapshot(this, snapshots::remove);
+        StoreSnapshot snapshot = new StoreSnapshot(this, withFiles, snapshots::remove);
         snapshots.add(snapshot);
         return snapshot;
     }

@@ -24,17 +24,19 @@ final class StoreSnapshot implements StateMachine.View {
     private final AtomicBoolean urgent = new AtomicBoolean();
     private final Consumer<StoreSnapshot> closed;
 
-    StoreSnapshot(KeyValueStore store, Consumer<StoreSnapshot> closed) {
+    StoreSnapshot(KeyValueStore store, boolean withFiles, Consumer<StoreSnapshot> closed) {
         StagedRestore staged = store.restores().staging();
         this.closed = closed;
         live = store.keys();
         keys = live.pin();
-        history = new HistorySnapshot(live.history());
+        history = withFiles
+                ? new HistorySnapshot(live.history())
+                : new HistorySnapshot(live.history(), live.revision());
         restored = store.restores().last();
         importedAt = store.restores().importedAt();
         staging = staged == null ? null : staged.pin();
         sessions = store.sessions().fork();
-        digest = store.digest();
+        digest = store.digest() + history.digestChange();
     }
 
     /** Returns at most how much memory this holds that the store has let go. */
@@ -44,7 +46,8 @@ final class StoreSnapshot implements StateMachine.View {
                 + (staging == null ? 0 : staging.table().tree().retainedBytes());
     }
 
-    void hurry() {
+    @Override
+    public void hurry() {
         urgent.set(true);
     }
 
@@ -67,7 +70,7 @@ final class StoreSnapshot implements StateMachine.View {
     @Override
     public void writeTo(OutputStream out) throws IOException {
         StateCodec.write(this, out);
-        if (history.isStarted() && !history.isSelfContained()) {
+        if (history.needsMark()) {
             history.mark(keys.index(), digest, keys.table().tree(), keys.tombstones());
         }
     }

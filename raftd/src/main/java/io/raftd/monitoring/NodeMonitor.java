@@ -10,4 +10,7 @@ public interface NodeMonitor {
 
     /** Reports that a graceful stop has begun. */
     void stopping();
+
+    /** Reports every few seconds that a stopping node has yet to save its data. */
+    default void stopDelayed() {}
 }

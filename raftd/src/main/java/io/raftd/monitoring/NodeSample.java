@@ -22,6 +22,9 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
     /** Returns why clients should avoid this node, or null if the node is ready to serve them. */
     @Nullable
     String notReady() {
+        if (status.getAlarmsList().contains(AlarmCode.DIRECTORY_LOST.word())) {
+            return "the data directory is lost";
+        }
         if (status.getLeader().isEmpty()) {
             return "no leader";
         }

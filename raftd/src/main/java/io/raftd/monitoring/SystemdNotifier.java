@@ -44,6 +44,7 @@ public final class SystemdNotifier implements NodeMonitor {
     private long reportedBytes;
     private long fedAt;
     private boolean stopping;
+    private boolean stopDelayed;
     private boolean failing;
 
     /** The running node's status as last sent to systemd. Null until readiness has been sent. */
@@ -105,12 +106,21 @@ public final class SystemdNotifier implements NodeMonitor {
         });
     }
 
+    @Override
+    public void stopDelayed() {
+        thread.execute(() -> stopDelayed = true);
+    }
+
     /**
      * Sends any change of the node's state to systemd. If sending fails, the next call tries again.
      */
     void report() {
         try {
-            if (stopping) {
+            if (stopDelayed) {
+                socket.send(List.of(
+                        "EXTEND_TIMEOUT_USEC=" + EXTENSION_US,
+                        "STATUS=stopping: writing lost files anew"));
+            } else if (stopping) {
                 socket.send(List.of("STOPPING=1", "STATUS=stopping"));
             } else if (node == null) {
                 reportProgress();

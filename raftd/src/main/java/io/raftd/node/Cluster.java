@@ -6,6 +6,7 @@ import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a node that exist only once it belongs to a cluster. */
@@ -20,6 +21,8 @@ final class Cluster {
     final DiskPressure pressure;
     final PendingRequests requests;
     final SnapshotCoordinator snapshots;
+    final FileRepair repair;
+    final MemoryBackup memoryBackup;
     final InstallRequests installs;
     final MemberCapabilities capabilities;
     final MemberHealth health;
@@ -41,8 +44,9 @@ final class Cluster {
             Raft raft,
             Ports ports,
             NodeOptions options,
-            DiskWatch disk) {
-        health = new MemberHealth(raft, disk);
+            DiskQueue disk,
+            Supplier<LostFiles.Listener> files) {
+        health = new MemberHealth(raft, disk.watch());
         this.id = id;
         this.genesis = genesis;
         this.raft = raft;
@@ -57,6 +61,8 @@ final class Cluster {
         requests = new PendingRequests(
                 raft, machine, pressure, options.inboxBytes(), limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
+        repair = new FileRepair(raft, disk, ports.storage(), snapshots, files);
+        memoryBackup = new MemoryBackup(ports, raft, machine);
         installs = new InstallRequests(raft, capabilities, snapshots, requests::notLeader);
         autopilot = new Autopilot(
                 options.autopilot(),

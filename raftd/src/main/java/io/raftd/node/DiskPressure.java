@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Snapshot;
 
 /**
  * Carries out the last steps of the {@link DiskPlan}: it cuts the log, asks for an early snapshot,
@@ -36,7 +37,9 @@ final class DiskPressure {
         raft.diskSpace().report(isFull());
 
         long first = storage.cutFor(plan.logTarget());
-        raft.compactBefore(first);
+        Snapshot newest = raft.snapshot();
+        // The archive serves only a log that has the last entry of the snapshot.
+        raft.compactBefore(newest == null ? 0 : Math.min(first, newest.index()));
         // A snapshot that cannot fit would only take the last space from the log.
         snapshots.require(plan.nextSnapshotBytes() <= plan.freeBytes() ? first : 0);
         if (!plan.keepsSuperseded()) {

@@ -1,8 +1,11 @@
 package io.raftd.node;
 
+import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Ports;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Write;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +20,21 @@ import org.jspecify.annotations.Nullable;
  * covers many writes. A job first does the reads, then does the writes, and finally compacts the
  * log. Reads come first, because a write can truncate the log and so remove entries that an earlier
  * read has asked for.
+ *
+ * <p>About once a second, a job begins by checking the files. While they are not usable, reads and
+ * writes stay queued, and so do those of a job that has run into a lost file.
  */
 final class DiskQueue {
+    /** The time between two checks of intact files, and of others, in ns. */
+    private static final long CHECK_INTERVAL = 1_000_000_000;
+
+    static final long RECHECK_INTERVAL = 250_000_000;
+
+    /**
+     * How often a job may fail. While a program deletes one file after another, the check can too.
+     */
+    private static final int ATTEMPTS = 4;
+
     private final Ports ports;
     private final LongConsumer persisted;
     private final DiskWatch watch;
@@ -31,7 +47,22 @@ final class DiskQueue {
     private long compactTo = 1;
     private long compacted = 1;
 
-    private record Read(long from, int maxBytes, Consumer<List<Entry>> then) {}
+    private Consumer<FileCheck> checked = found -> {};
+    private FileCheck files = FileCheck.INTACT;
+    private long checkedAt;
+    private boolean checkWanted;
+    private boolean checking;
+    private boolean abandoned;
+
+    /** How many jobs in a row have failed, although no check has found a lost file. */
+    private int unexplained;
+
+    /** The log has a gap before this index, and these reads wait until it is compacted away. */
+    private long intactFrom;
+
+    private final List<Read> inGap = new ArrayList<>();
+
+    private record Read(long from, int maxBytes, Consumer<List<Entry>> then, Runnable lost) {}
 
     /**
      * Creates a queue. After each job that included writes, {@code persisted} is called with the id
@@ -41,14 +72,68 @@ final class DiskQueue {
         this.watch = watch;
         this.ports = ports;
         this.persisted = persisted;
+        checkedAt = watch.now();
     }
 
     void write(Write write) {
         writes.add(write);
     }
 
-    void read(long from, int maxBytes, Consumer<List<Entry>> then) {
-        reads.add(new Read(from, maxBytes, then));
+    /** Queues a read. If its entries are lost, {@code lost} runs once they are compacted. */
+    void read(long from, int maxBytes, Consumer<List<Entry>> then, Runnable lost) {
+        queue(new Read(from, maxBytes, then, lost));
+    }
+
+    private void queue(Read read) {
+        (read.from < intactFrom ? inGap : reads).add(read);
+    }
+
+    /** Returns whether an entry of the log can be read without waiting for a repair. */
+    boolean canRead(long index) {
+        return isUsable() && index >= intactFrom;
+    }
+
+    private boolean isUsable() {
+        return files.isUsable() && !abandoned;
+    }
+
+    /** Sets who gets the result of each check of the files. */
+    void onCheck(Consumer<FileCheck> listener) {
+        checked = listener;
+    }
+
+    /** Makes the next job a check of the files. */
+    void check() {
+        checkWanted = true;
+    }
+
+    /** Returns whether a check has ended that began after the last call of {@link #check}. */
+    boolean isChecked() {
+        return !checkWanted && !checking;
+    }
+
+    /** Starts {@link io.raftd.node.port.Storage#rewrite}, and passes its result on. */
+    void rewrite(LogTail tail, long neededFrom, LongConsumer then) {
+        attempt(false, () -> {}, () -> {
+            long first = ports.storage().rewrite(tail, neededFrom);
+            return () -> {
+                intactFrom = Math.max(intactFrom, first);
+                List<Read> queued = reads;
+                reads = new ArrayList<>();
+                queued.forEach(this::queue);
+                checkWanted |= first > 0;
+                then.accept(first);
+            };
+        });
+    }
+
+    /** Reads and writes nothing more. */
+    void abandon() {
+        abandoned = true;
+    }
+
+    DiskWatch watch() {
+        return watch;
     }
 
     boolean isBusy() {
@@ -65,23 +150,41 @@ final class DiskQueue {
     /** Allows the next job to remove the entries before {@code firstIndex}. */
     void compact(long firstIndex) {
         compactTo = firstIndex;
+        if (firstIndex >= intactFrom && !inGap.isEmpty()) {
+            inGap.forEach(read -> read.lost.run());
+            inGap.clear();
+        }
     }
 
     /** Starts a job for the queued work, unless a job is already running. */
     void start() {
-        if (busy || (writes.isEmpty() && reads.isEmpty() && compactTo == compacted)) {
+        boolean recheck = files.verdict() != FileCheck.Verdict.INTACT
+                && watch.now() - checkedAt >= RECHECK_INTERVAL;
+        if (!busy && (checkWanted || recheck)) {
+            checkWanted = false;
+            checking = true;
+            attempt(true, () -> {}, () -> () -> {});
+        }
+        if (busy
+                || !isUsable()
+                || (writes.isEmpty() && reads.isEmpty() && compactTo == compacted)) {
             return;
         }
         long firstIndex = compactTo;
         boolean compact = compactTo > compacted;
-        compacted = compactTo;
         List<Write> nextWrites = writes;
         List<Read> nextReads = reads;
         writes = new ArrayList<>();
         reads = new ArrayList<>();
         Runnable report = reportCommitted();
+        // The first write after a pause does not wait for a check. The idle job after it has one.
+        boolean check = dirty && isCheckDue();
         dirty |= !nextWrites.isEmpty();
-        run(() -> {
+        Runnable requeue = () -> {
+            writes.addAll(0, nextWrites);
+            reads.addAll(0, nextReads);
+        };
+        attempt(check, requeue, () -> {
             List<List<Entry>> found = new ArrayList<>();
             for (Read r : nextReads) {
                 found.add(ports.storage().read(r.from, r.maxBytes));
@@ -97,6 +200,7 @@ final class DiskQueue {
                 for (int i = 0; i < found.size(); i++) {
                     nextReads.get(i).then.accept(found.get(i));
                 }
+                compacted = firstIndex;
                 if (!nextWrites.isEmpty()) {
                     watch.synced();
                     persisted.accept(nextWrites.get(nextWrites.size() - 1).id());
@@ -111,13 +215,13 @@ final class DiskQueue {
      * checking whether a full disk has space again.
      */
     boolean wantsIdle() {
-        return !busy && (dirty || ports.storage().isFull());
+        return !busy && isUsable() && (dirty || ports.storage().isFull());
     }
 
     void idle() {
         dirty = false;
         Runnable report = reportCommitted();
-        run(() -> {
+        attempt(isCheckDue(), () -> {}, () -> {
             report.run();
             ports.storage().idle();
             return () -> {};
@@ -126,12 +230,57 @@ final class DiskQueue {
 
     /** Probes the disk if that is due. Housekeeping comes first, so that a probe is one fsync. */
     void probeIfDue() {
-        if (!dirty && watch.wantsProbe()) {
-            run(() -> {
+        if (!dirty && isUsable() && watch.wantsProbe()) {
+            attempt(isCheckDue(), () -> {}, () -> {
                 ports.storage().probe();
                 return watch::synced;
             });
         }
+    }
+
+    private boolean isCheckDue() {
+        return watch.now() - checkedAt >= CHECK_INTERVAL;
+    }
+
+    /**
+     * Runs a job that needs the files, after checking them if asked. If they are not usable, or the
+     * job fails as it would with a lost file, {@code requeue} runs instead of its callback.
+     */
+    private void attempt(boolean check, Runnable requeue, Job job) {
+        run(() -> {
+            try {
+                FileCheck found = check ? ports.storage().checkFiles() : null;
+                return finishing(found, found == null || found.isUsable() ? job.run() : requeue);
+            } catch (StorageFailure failure) {
+                if (!failure.mayBeLostFile()) {
+                    throw failure;
+                }
+                return () -> retry(failure, requeue);
+            }
+        });
+    }
+
+    private Runnable finishing(@Nullable FileCheck found, Runnable outcome) {
+        return () -> {
+            unexplained = checking && found != null && found.isUsable() ? unexplained : 0;
+            checking = false;
+            if (found != null) {
+                files = found;
+                checkedAt = watch.now();
+                checked.accept(found);
+            }
+            outcome.run();
+        };
+    }
+
+    /** Has the files checked before a failed job is repeated. */
+    private void retry(StorageFailure failure, Runnable requeue) {
+        if (++unexplained == ATTEMPTS) {
+            throw failure;
+        }
+        checking = false;
+        checkWanted = true;
+        requeue.run();
     }
 
     private Runnable reportCommitted() {

@@ -25,6 +25,10 @@ final class DiskWatch {
         now = time;
     }
 
+    long now() {
+        return now;
+    }
+
     void started() {
         busy = true;
         startedAt = now;

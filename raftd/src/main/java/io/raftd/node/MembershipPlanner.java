@@ -232,7 +232,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             }
             case LAGGING, REBUILDING ->
                 unsafe(trouble(m) + "; next: raftctl wait caught-up=" + show(m));
-            case SILENT, DIVERGED, STALLED -> unsafe(trouble(m) + ASK_DOCTOR);
+            case SILENT, DIVERGED, STALLED, FILES_LOST, DIRECTORY_LOST ->
+                unsafe(trouble(m) + ASK_DOCTOR);
             case DISK_FULL, DISK_STALLED -> force ? null : unsafe(trouble(m) + ASK_DOCTOR);
         };
     }

@@ -88,6 +88,7 @@ public final class Node {
     private final StatusReader status;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private TurnObserver observer = TurnObserver.NONE;
+    private LostFiles.Listener fileListener = LostFiles.Listener.NONE;
     private long inboxBytes;
     private @Nullable Cluster cluster;
     private int priority = Priorities.DEFAULT;
@@ -166,7 +167,7 @@ public final class Node {
                 .findFirst()
                 .orElse(null);
         raft.priorities().set(priority);
-        cluster = new Cluster(id, genesis, raft, ports, options, diskWatch);
+        cluster = new Cluster(id, genesis, raft, ports, options, disk, () -> fileListener);
         cluster.admitAt = now;
         use(cluster, raft.configuration());
         return raft;
@@ -224,6 +225,27 @@ public final class Node {
         if (cluster != null) {
             cluster.snapshots.damage().mended(text, now);
         }
+    }
+
+    public void listen(LostFiles.Listener listener) {
+        fileListener = listener;
+    }
+
+    /** Checks the files in the next turn, so that {@link #canStop} goes by their present state. */
+    public void checkFilesBeforeStop() {
+        if (cluster != null) {
+            cluster.repair.checkBeforeStop();
+        }
+    }
+
+    /** Returns whether the files are checked, and either intact or beyond repair. */
+    public boolean canStop() {
+        return disk.isChecked() && !isRepairing();
+    }
+
+    /** Returns whether the node is writing something anew that its next start needs. */
+    public boolean isRepairing() {
+        return cluster != null && cluster.repair.isRepairing();
     }
 
     /** Sets the observer of all later turns. */
@@ -287,6 +309,8 @@ public final class Node {
         if (c.raft.leader() != null) {
             commitLag.observe(now, c.raft.commit(), c.machine.applied());
         }
+        c.repair.turn();
+        c.memoryBackup.turn(now);
         disk.compact(c.raft.firstIndex());
         admit(c);
         boolean left = c.listedRemoved && c.raft.configurationIndex() <= c.raft.commit();
@@ -345,6 +369,9 @@ public final class Node {
         if (discovery != null && discovery.nextTick() - next < 0) {
             next = discovery.nextTick();
         }
+        if (isRepairing() && next - now > DiskQueue.RECHECK_INTERVAL) {
+            next = now + DiskQueue.RECHECK_INTERVAL;
+        }
         long idle = diskBusyAt + IDLE_AFTER;
         return disk.wantsIdle() && idle - next < 0 ? idle : next;
     }
@@ -355,6 +382,9 @@ public final class Node {
     }
 
     private void take(Input input) {
+        if (cluster != null && cluster.repair.turnsAway(input)) {
+            return;
+        }
         if (cluster != null
                 || input instanceof Input.Completed
                 || input instanceof Input.ReceivedBootstrap) {
@@ -420,12 +450,18 @@ public final class Node {
 
         @Override
         public void on(Input.TakeSnapshot input) {
-            joined().snapshots.take(input);
+            if (joined().repair.status().isBeyondRepair()) {
+                joined().memoryBackup.take(input, now);
+            } else {
+                joined().snapshots.take(input);
+            }
         }
 
         @Override
         public void on(Input.ReadSnapshot input) {
-            joined().snapshots.read(input, now);
+            if (!joined().memoryBackup.read(input)) {
+                joined().snapshots.read(input, now);
+            }
         }
 
         @Override
@@ -507,13 +543,21 @@ public final class Node {
             String message = "index " + request.from() + " is not in the log, which has "
                     + raft.firstIndex() + " to " + raft.durableIndex();
             request.reply().refused(new Refusal(Reason.INVALID, message));
+            return;
+        }
+        Runnable lost = () -> request.reply()
+                .refused(new Refusal(
+                        Reason.FAILED,
+                        self.node() + " has lost the file with index " + request.from()));
+        if (disk.canRead(request.from())) {
+            disk.read(request.from(), request.maxBytes(), request.reply()::done, lost);
         } else {
-            disk.read(request.from(), request.maxBytes(), request.reply()::done);
+            lost.run();
         }
     }
 
     private void execute(Cluster c, Ready ready) {
-        for (Message m : ready.messages()) {
+        for (Message m : c.repair.isWithdrawn() ? List.<Message>of() : ready.messages()) {
             if (c.capabilities.supports(m.to(), levelOf(m, c.raft))) {
                 ports.transport().send(m);
             }
@@ -522,8 +566,11 @@ public final class Node {
             disk.write(ready.write());
         }
         ready.fetches()
-                .forEach(f ->
-                        disk.read(f.from(), f.maxBytes(), entries -> c.raft.fetched(f, entries)));
+                .forEach(f -> disk.read(
+                        f.from(),
+                        f.maxBytes(),
+                        entries -> c.raft.fetched(f, entries),
+                        () -> c.raft.fetched(f, List.of())));
         c.machine.apply(ready.committed(), new Quota(APPLIED_PER_TURN), (e, result) -> {
             c.requests.applied(e, result);
             c.snapshots.applied(e);

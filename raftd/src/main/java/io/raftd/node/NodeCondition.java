@@ -30,7 +30,10 @@ public record NodeCondition(
                 || raft.configuration().current().staging().contains(raft.self());
         return new NodeCondition(
                 commitLag.entries(),
-                raft.leader() != null && !awaitsVote && commitLag.isCaughtUp(now),
+                raft.leader() != null
+                        && !awaitsVote
+                        && !cluster.repair.isWithdrawn()
+                        && commitLag.isCaughtUp(now),
                 leads ? voters.canLose() : 0,
                 leads && !raft.diskSpace().blocking().isEmpty(),
                 leads && !cluster.health.isUncertain() && !voters.canCommit());

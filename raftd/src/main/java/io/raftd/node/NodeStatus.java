@@ -133,6 +133,7 @@ public record NodeStatus(
             boolean full,
             boolean diverged,
             long diskStalledMs,
+            LostFiles lostFiles,
             @Nullable String hint) {}
 
     /**

@@ -39,7 +39,7 @@ final class SnapshotCoordinator {
      * The maximum number of snapshot reads that clients may have queued. The limit is low because
      * reads for peers wait in the same queue.
      */
-    private static final int MAX_READS = 4;
+    static final int MAX_READS = 4;
 
     /** The pause after a failure before a snapshot that nobody waits for is tried again, in ns. */
     private static final long RETRY_PAUSE = 5_000_000_000L;
@@ -57,8 +57,9 @@ final class SnapshotCoordinator {
     private final SnapshotWaiters waiting = new SnapshotWaiters();
     private int reads;
     private List<Snapshot> kept = List.of();
+    private @Nullable Long retainAgainAt;
     private @Nullable View next;
-    private boolean taking;
+    private @Nullable View taking;
     private boolean verifying;
 
     /** Whether a snapshot is due, and waits for the end of a partly applied entry. */
@@ -77,6 +78,11 @@ final class SnapshotCoordinator {
 
     private long installedIndex;
     private long requiredIndex;
+
+    /** The index that a snapshot must reach, because the node could not start without it. */
+    private long neededToStart;
+
+    private long failures;
 
     /** An immutable view of the state that will be written as a snapshot. */
     private record View(SnapshotPoint point, StateMachine.View state) {}
@@ -104,6 +110,29 @@ final class SnapshotCoordinator {
     @Nullable
     String recentFailure() {
         return failedAt != null && turnAt - failedAt < RETRY_PAUSE ? problem : null;
+    }
+
+    /** Returns how many attempts to take a snapshot have failed. */
+    long failures() {
+        return failures;
+    }
+
+    /** Has a snapshot taken at full speed, unless the newest reaches this index. */
+    void requireToStart(long index) {
+        neededToStart = Math.max(neededToStart, index);
+    }
+
+    /** Has a snapshot replaced whose file is lost. */
+    void replace(Snapshot lost) {
+        requireToStart(lost.index());
+        if (lost.equals(raft.snapshot())) {
+            damage.found(lost, "");
+        }
+    }
+
+    /** Returns whether the node's next start needs a snapshot that is yet to be written. */
+    boolean isNeededToStart() {
+        return damage.covers(raft.snapshot()) || neededToStart > Math.max(0, storedIndex());
     }
 
     SnapshotDamage damage() {
@@ -221,15 +250,16 @@ final class SnapshotCoordinator {
             receiver.stage(ready.chunk(), machine.state(), () -> turnAt);
         }
         List<Snapshot> needed = needed(now);
-        if (!needed.equals(kept)) {
+        if (!needed.equals(kept) || retainAgainAt != null && now - retainAgainAt >= 0) {
             kept = needed;
+            retainAgainAt = null;
             worker.run(
                     () -> {
                         ports.snapshots().retain(needed);
                         return needed;
                     },
                     done -> {},
-                    failure -> kept = List.of());
+                    failure -> retainAgainAt = turnAt + RETRY_PAUSE);
         }
         captureIfDue();
         verifyIfWanted();
@@ -237,12 +267,15 @@ final class SnapshotCoordinator {
             write(next);
             next = null;
         }
+        if (taking != null && isNeededToStart()) {
+            taking.state.hurry();
+        }
     }
 
     private void captureIfDue() {
         Snapshot newest = raft.snapshot();
         boolean due = policy.isDue(entries, bytes, newest == null ? 0 : newest.bytes());
-        boolean wanted = !taking
+        boolean wanted = taking == null
                 && next == null
                 && !machine.isLoading()
                 && (due || waiting.anyNeedsMoreThan(storedIndex()) || isOwed(newest));
@@ -254,7 +287,8 @@ final class SnapshotCoordinator {
 
     /** Returns whether damage, a forced install or lack of room calls for a new snapshot. */
     private boolean isOwed(@Nullable Snapshot newest) {
-        long index = raft.snapshotOwed();
+        long index =
+                neededToStart > Math.max(0, storedIndex()) ? neededToStart : raft.snapshotOwed();
         if (index == 0 && requiredIndex > (newest == null ? 0 : newest.index())) {
             index = requiredIndex;
         }
@@ -291,7 +325,7 @@ final class SnapshotCoordinator {
      */
     private void verifyIfWanted() {
         Snapshot stored = raft.snapshot();
-        if (stored == null || verifying || taking || !waiting.anyAccepts(storedIndex())) {
+        if (stored == null || verifying || taking != null || !waiting.anyAccepts(storedIndex())) {
             return;
         }
         verifying = true;
@@ -331,11 +365,11 @@ final class SnapshotCoordinator {
     }
 
     private void write(View view) {
-        taking = true;
+        taking = view;
         worker.run(
                 () -> ports.snapshots().write(view.point, view.state),
                 taken -> {
-                    taking = false;
+                    taking = null;
                     view.state.close();
                     problem = null;
                     failedAt = null;
@@ -347,7 +381,8 @@ final class SnapshotCoordinator {
                     waiting.done(taken, turnAt);
                 },
                 failure -> {
-                    taking = false;
+                    taking = null;
+                    failures++;
                     view.state.close();
                     problem = "cannot take a snapshot: " + FileProblem.reason(failure);
                     failedAt = turnAt;

@@ -16,6 +16,7 @@ final class SnapshotDamage {
     private String text = "";
     private long mendedAt;
 
+    /** An empty {@code defect} raises no alarm. */
     void found(Snapshot snapshot, String defect) {
         if (!covers(snapshot)) {
             damaged = snapshot;
@@ -30,7 +31,7 @@ final class SnapshotDamage {
     /** Notes that the node has a sound snapshot again. */
     void replaced(long now) {
         if (damaged != null) {
-            mended(text + "; it has a new one", now);
+            mended(text.isEmpty() ? "" : text + "; it has a new one", now);
         }
     }
 

@@ -55,7 +55,8 @@ final class StatusReader {
                                 options.state().twiceBytes(),
                                 false,
                                 "")),
-                new NodeStatus.Alarms(storage.isFull(), false, disk.stalledMs(), outsider.hint()),
+                new NodeStatus.Alarms(
+                        storage.isFull(), false, disk.stalledMs(), LostFiles.NONE, outsider.hint()),
                 PendingWork.NONE,
                 lifecycle(List.of(), outsider.defect()));
     }
@@ -92,7 +93,11 @@ final class StatusReader {
                         raft.clusterTimeMs(),
                         c.limit.size()),
                 new NodeStatus.Alarms(
-                        c.pressure.isFull(), raft.hasDiverged(), disk.stalledMs(), null),
+                        c.pressure.isFull(),
+                        raft.hasDiverged(),
+                        disk.stalledMs(),
+                        c.repair.status(),
+                        null),
                 new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()),
                 lifecycle(c.autopilot.tasks(), ""));
     }

@@ -364,6 +364,9 @@ final class Leader implements Role {
             return;
         }
         p.fetched(entries.size(), raft.now(), raft.log().lastIndex());
+        if (entries.isEmpty()) {
+            return;
+        }
         Entry last = entries.get(entries.size() - 1);
         if (p.canStream(raft.settings().windowBytes())
                 && p.next() == entries.get(0).index()

@@ -15,6 +15,7 @@ import io.raftd.raft.model.Event.StepDownReason;
 import io.raftd.raft.model.Fetch;
 import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.InstallSnapshot;
@@ -241,7 +242,7 @@ public final class Raft {
         }
     }
 
-    /** Delivers the entries that a {@link Fetch} requested. The list must not be empty. */
+    /** Delivers the entries that a {@link Fetch} requested, or none if they were compacted. */
     public void fetched(Fetch fetch, List<Entry> entries) {
         outbox.fetched(fetch.peer());
         if (fetch.peer().equals(self)) {
@@ -249,6 +250,16 @@ public final class Raft {
         } else if (role instanceof Leader l) {
             l.fetched(fetch.peer(), entries);
         }
+    }
+
+    /** Returns the entries from which the end of the stored log can be written anew. */
+    public LogTail durableTail() {
+        return log.durableTail();
+    }
+
+    /** Returns the index of the last entry that has been handed out to be applied. */
+    public long handedOut() {
+        return applyQueue.handedOut();
     }
 
     /** Reports that the file of the newest snapshot was written again, and may differ. */
@@ -286,7 +297,7 @@ public final class Raft {
     /** Drops the entries before an index as far as the snapshot allows, whoever needs them. */
     public void compactBefore(long index) {
         if (snapshot != null) {
-            log.compact(Math.min(index, Math.min(snapshot.index(), log.durable() + 1)));
+            log.compact(Math.min(index, Math.min(snapshot.index(), log.durable()) + 1));
         }
     }
 

@@ -3,10 +3,12 @@ package io.raftd.raft;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.LogSummary.TermStart;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.SnapshotPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -314,6 +316,14 @@ final class RaftLog {
             before = r.index <= index ? r.appendedBytes : before;
         }
         return index > lastIndex ? 0 : appendedBytes - before;
+    }
+
+    LogTail durableTail() {
+        return new LogTail(
+                tailFirst,
+                term(tailFirst - 1),
+                Objects.requireNonNull(crc(tailFirst - 1)),
+                List.copyOf(tail.subList(0, (int) (durable + 1 - tailFirst))));
     }
 
     /** Returns the size of the entries in memory. */

@@ -2,6 +2,7 @@ package io.raftd.storage;
 
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
@@ -13,6 +14,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.Write;
@@ -55,6 +57,7 @@ public final class DataDirectory implements Storage {
     private final Archive archive;
     private final DiskRoom room;
     private final HistoryDirectory history;
+    private final DirectoryGuard guard;
 
     /** Both this field and {@link #log} are null while the node belongs to no cluster. */
     private @Nullable HardStateFile hardState;
@@ -128,6 +131,7 @@ public final class DataDirectory implements Storage {
         this.uuids = uuids;
         this.hint = CommitHint.open(disk);
         this.identity = identity;
+        this.guard = new DirectoryGuard(files, disk, identity, snapshots);
         this.archive = new ArchiveDirectory(
                 files,
                 options.retention,
@@ -422,6 +426,32 @@ public final class DataDirectory implements Storage {
     }
 
     @Override
+    public FileCheck checkFiles() {
+        FileCheck found = guard.check(Objects.requireNonNull(hardState), formed());
+        if (!guard.isDirectoryLost()) {
+            hint.check();
+        }
+        return found;
+    }
+
+    @Override
+    public long rewrite(LogTail tail, long neededFrom) {
+        long first = guard.rewrite(Objects.requireNonNull(hardState), formed(), tail, neededFrom);
+        measured(formed().stats());
+        return first;
+    }
+
+    @Override
+    public StorageFailure abandonLog(Configuration configuration, String loss) {
+        return guard.abandonLog(configuration, loss);
+    }
+
+    /** Returns whether nothing may be written to the directory. Any thread may call this. */
+    public boolean isLost() {
+        return guard.isDirectoryLost();
+    }
+
+    @Override
     public void compact(long firstIndex) {
         disk.check();
         checkStored(firstIndex - 1, "index " + (firstIndex - 1));
@@ -434,7 +464,9 @@ public final class DataDirectory implements Storage {
     public void retire() {
         disk.check();
         formed();
-        identity.change(disk, Identity::retired);
+        if (guard.checkDirectory() == null) {
+            identity.change(disk, Identity::retired);
+        }
     }
 
     /**
@@ -516,7 +548,7 @@ public final class DataDirectory implements Storage {
     public void close() {
         try (disk;
                 snapshots) {
-            if (log != null && !disk.hasFailed()) {
+            if (log != null && !disk.hasFailed() && !isLost() && log.losses().isEmpty()) {
                 hint.write();
                 log.seal();
             }

@@ -6,6 +6,8 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.file.KnownFile;
+import io.raftd.storage.log.SegmentedLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -42,19 +44,21 @@ public final class HardStateFile {
     private final FailStopFiles disk;
     private final Identity identity;
     private Copy current;
+    private KnownFile known;
 
     private HardStateFile(FailStopFiles disk, Identity identity, Copy current) {
         this.disk = disk;
         this.identity = identity;
         this.current = current;
+        known = KnownFile.of(NAME, disk.stat(NAME));
     }
 
     private record Copy(long sequence, HardState state) {}
 
     /** Creates the file for a new cluster member. The caller must fsync the directory. */
     public static HardStateFile create(FailStopFiles disk, Identity identity) {
-        HardStateFile file = new HardStateFile(disk, identity, new Copy(0, HardState.NONE));
         disk.create(NAME);
+        HardStateFile file = new HardStateFile(disk, identity, new Copy(0, HardState.NONE));
         file.write(HardState.NONE);
         return file;
     }
@@ -127,6 +131,34 @@ public final class HardStateFile {
     /** Writes and fsyncs one copy again, with the same bytes. */
     void rewrite() {
         put(0, current);
+    }
+
+    /** Says what another program has done to the file, or returns null if it is intact. */
+    @Nullable
+    String loss() {
+        String loss = known.loss(disk, 2 * COPY);
+        return loss != null || bothCopies().equals(ByteBuffer.wrap(disk.readAll(NAME, 2 * COPY)))
+                ? loss
+                : known.changed();
+    }
+
+    /** Publishes a new file with the same state. Returns false if the disk is full. */
+    boolean replace() {
+        String temporary = NAME + SegmentedLog.TEMP_SUFFIX;
+        disk.release(NAME);
+        if (!disk.tryCreate(temporary) || !disk.tryWrite(temporary, 0, bothCopies())) {
+            return false;
+        }
+        disk.fsync(temporary);
+        disk.rename(temporary, NAME);
+        disk.fsyncDirectory(DataDirectory.ROOT);
+        known = KnownFile.of(NAME, disk.stat(NAME));
+        return true;
+    }
+
+    private ByteBuffer bothCopies() {
+        byte[] copy = encode(identity, current);
+        return ByteBuffer.allocate(2 * COPY).put(copy).put(copy).flip();
     }
 
     private void put(int which, Copy copy) {

@@ -4,17 +4,21 @@ import static io.raftd.storage.DataDirectory.ROOT;
 
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.FormatGuard;
 import io.raftd.text.Advice;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, reads and updates the file with a directory's {@link Identity}, which says which node
@@ -26,6 +30,9 @@ public final class IdentityFile implements FormatGuard {
     private static final String TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
 
     private Identity identity;
+
+    /** The file that the last call of {@link #loss} has read. */
+    private DataFiles.@Nullable Stat checked;
 
     public IdentityFile(Identity stored) {
         identity = stored;
@@ -102,6 +109,27 @@ public final class IdentityFile implements FormatGuard {
 
     synchronized Identity get() {
         return identity;
+    }
+
+    /** Says why the file no longer holds this identity, or returns null if it does. */
+    synchronized @Nullable String loss(DataFiles files) throws IOException {
+        DataFiles.Stat found = files.stat(Identity.FILE);
+        if (found == null) {
+            return Identity.FILE + " was deleted";
+        }
+        if (!found.equals(checked)) {
+            files.release(Identity.FILE);
+            checked = found;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(Identity.MAX_BYTES);
+        int length = files.read(Identity.FILE, 0, bytes);
+        try {
+            return Identity.decode(Arrays.copyOf(bytes.array(), length)).equals(identity)
+                    ? null
+                    : Identity.FILE + " was replaced";
+        } catch (IllegalArgumentException unreadable) {
+            return Identity.FILE + " was cut or overwritten";
+        }
     }
 
     /** Applies a change to the identity and stores the result durably. */

@@ -5,11 +5,13 @@
  * <pre>
  *   DataDirectory             implements Storage
  *     |-- DirectoryRecovery   cleans up after a crash, and checks the files against each other
+ *     |-- DirectoryGuard      finds and rewrites the files that vanish under a running node
  *     |-- IdentityFile        the node and cluster that own the directory
  *     |-- HardStateFile       the term and vote
  *     |-- CommitHint          the last known commit index, for a faster start
  *     |-- SegmentedLog        appends, truncates and reads the log
  *     |     Segment           the in-memory metadata of one log file
+ *     |     SegmentWatch      notices that this file is lost, which LogRewrite then replaces
  *     |-- LogRecovery         recovers the log at startup
  *     |     LogScan           verifies the log and classifies defects, also offline
  *     |     LogStart          the rule for where the log may start

@@ -1,9 +1,13 @@
 package io.raftd.trace;
 
 import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Write;
 import java.util.List;
 import java.util.UUID;
@@ -63,6 +67,21 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     @Override
     public void idle() {
         storage.idle();
+    }
+
+    @Override
+    public FileCheck checkFiles() {
+        return storage.checkFiles();
+    }
+
+    @Override
+    public long rewrite(LogTail tail, long neededFrom) {
+        return storage.rewrite(tail, neededFrom);
+    }
+
+    @Override
+    public StorageFailure abandonLog(Configuration configuration, String loss) {
+        return storage.abandonLog(configuration, loss);
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * @param proofs the tests of each case
  */
 record Acceptance(Map<String, String> rules, Map<String, SortedSet<String>> proofs) {
-    private static final int LAST = 59;
+    private static final int LAST = 60;
 
     /** Parses lines of the form "name text". Blank lines and lines starting with # are skipped. */
     static Acceptance of(List<String> rules, List<Proof> proofs) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that every case in {@code acceptance/cases.txt} has a test. */
 class AcceptanceTest {
     private static final List<String> RULES = Stream.concat(
-                    IntStream.rangeClosed(1, 59).mapToObj(n -> "S" + n + " must hold."),
+                    IntStream.rangeClosed(1, 60).mapToObj(n -> "S" + n + " must hold."),
                     Stream.of("", "# a part of a case", "S4/part must hold, too."))
             .toList();
 
@@ -47,15 +47,15 @@ class AcceptanceTest {
 
     @Test
     void reportsMissingAndUnknownCases() {
-        List<Proof> proofs = IntStream.rangeClosed(3, 60)
+        List<Proof> proofs = IntStream.rangeClosed(3, 61)
                 .mapToObj(n -> new Proof("S" + n, "T.t"))
                 .toList();
-        assertThat(Acceptance.of(RULES.subList(1, 62), proofs).problems())
+        assertThat(Acceptance.of(RULES.subList(1, 63), proofs).problems())
                 .containsExactlyInAnyOrder(
                         "S1 has no rule",
                         "S2 has no test",
                         "S4/part has no test",
-                        "S60 is no case, but named by [T.t]");
+                        "S61 is no case, but named by [T.t]");
     }
 
     @Test

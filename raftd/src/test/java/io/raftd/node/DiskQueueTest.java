@@ -37,7 +37,7 @@ class DiskQueueTest {
         List<Object> found = new ArrayList<>();
         disk.compact(5);
         disk.write(write(1));
-        disk.read(3, 100, found::add);
+        disk.read(3, 100, found::add, () -> {});
         disk.start();
         ports.runJobs();
         assertThat(ports.storageCalls).containsExactly("read", "persist", "compact");

@@ -2,14 +2,18 @@ package io.raftd.node;
 
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.Transport;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
@@ -105,6 +109,21 @@ final class ManualPorts {
         @Override
         public void idle() {
             storageCalls.add("idle");
+        }
+
+        @Override
+        public FileCheck checkFiles() {
+            return FileCheck.INTACT;
+        }
+
+        @Override
+        public long rewrite(LogTail tail, long neededFrom) {
+            throw new AssertionError("no file is lost");
+        }
+
+        @Override
+        public StorageFailure abandonLog(Configuration configuration, String loss) {
+            throw new AssertionError("no file is lost");
         }
 
         @Override

@@ -27,6 +27,11 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
+    public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
+        throw new AssertionError("no file is lost");
+    }
+
+    @Override
     public void verify(Snapshot snapshot) throws IOException {
         throw none();
     }

@@ -97,6 +97,11 @@ class SnapshotCoordinatorTest {
         }
 
         @Override
+        public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
+            throw new AssertionError("no file is lost");
+        }
+
+        @Override
         public void verify(Snapshot snapshot) throws IOException {
             verified.add(snapshot);
             if (damaged) {

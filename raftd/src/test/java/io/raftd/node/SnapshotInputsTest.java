@@ -228,6 +228,13 @@ class SnapshotInputsTest {
     @ParameterizedTest
     @CsvSource({"flipped, 0", "flipped, 1", "cut, 0", "cut, 1", "deleted, 0", "deleted, 1"})
     void damagedSnapshotIsSetAsideAndWrittenAgain(String harm, int laterWrites) {
+        List<LostFiles> losses = new ArrayList<>();
+        node.listen(new LostFiles.Listener() {
+            @Override
+            public void changed(LostFiles lost) {
+                losses.add(lost);
+            }
+        });
         write(1000);
         Snapshot first = taken();
         String name = stored().get(0);
@@ -253,7 +260,14 @@ class SnapshotInputsTest {
                         .recovered()
                         .snapshot())
                 .isEqualTo(answers.value());
-        assertThat(node.status().snapshots().damage()).contains(name).endsWith("it has a new one");
+        if (harm.equals("flipped") || laterWrites == 0) {
+            assertThat(node.status().snapshots().damage())
+                    .contains(name)
+                    .endsWith("it has a new one");
+        } else {
+            // The check of the files has come before the request.
+            assertThat(losses.get(0).text()).contains(name + " was " + harm);
+        }
         now += SnapshotDamage.ALARM_TIME;
         settle();
         assertThat(node.status().snapshots().damage()).isEmpty();

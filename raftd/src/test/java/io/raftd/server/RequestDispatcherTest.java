@@ -219,6 +219,8 @@ class RequestDispatcherTest {
                         "old_voters",
                         "new_voters",
                         "disk_stalled_ms",
+                        "lost_files",
+                        "repair_stuck",
                         "state_limited_by",
                         "autopilot",
                         "autopilot_tasks",

@@ -16,6 +16,7 @@ import io.raftd.kv.command.QueryResult;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.names.MemberState;
 import io.raftd.node.FeatureLevels;
+import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.port.Archive;
@@ -248,7 +249,7 @@ final class ServerFixture {
                         16,
                         1234,
                         new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
-                new NodeStatus.Alarms(diskFull, false, 0, "a hint"),
+                new NodeStatus.Alarms(diskFull, false, 0, LostFiles.NONE, "a hint"),
                 NodeStatus.PendingWork.NONE,
                 NodeStatus.Lifecycle.MANUAL);
     }
@@ -456,6 +457,7 @@ final class ServerFixture {
         return new Housekeeping(
                 new Housekeeping.Options(Path.of("no-data"), Duration.ofDays(1), null),
                 List.of(),
+                job -> {},
                 task -> {},
                 Runnable::run);
     }

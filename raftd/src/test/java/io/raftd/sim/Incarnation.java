@@ -143,10 +143,7 @@ final class Incarnation {
         watched.restarted(recovered.snapshot(), store.digest());
         Ports ports = new Ports(
                 new WatchedStorage(
-                        opened.storage(),
-                        watched.durableState(),
-                        world.timeline(),
-                        machine::gaveLogUp),
+                        opened.storage(), watched.durableState(), world.timeline(), machine),
                 new WatchedSnapshots(opened.storage().snapshots(), watched.durableState(), world),
                 wire,
                 new WatchedStore(store, watched, world.coordination()),

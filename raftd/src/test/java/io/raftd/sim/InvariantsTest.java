@@ -16,15 +16,19 @@ import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.Peer;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Pace;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.ReplicaId;
@@ -125,6 +129,21 @@ class InvariantsTest {
 
         @Override
         public void idle() {}
+
+        @Override
+        public FileCheck checkFiles() {
+            return FileCheck.INTACT;
+        }
+
+        @Override
+        public long rewrite(LogTail tail, long neededFrom) {
+            throw new AssertionError("no file is lost");
+        }
+
+        @Override
+        public StorageFailure abandonLog(Configuration configuration, String loss) {
+            throw new AssertionError("no file is lost");
+        }
 
         @Override
         public void probe() {}

@@ -41,7 +41,7 @@ final class Scenario {
     private final Simulator world;
     private final SeededRandom ids = new SeededRandom(99);
 
-    private Scenario(SimPlan plan) {
+    Scenario(SimPlan plan) {
         this(plan, StateBudget.UNLIMITED);
     }
 

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -73,6 +74,7 @@ public final class SimFiles implements DataFiles {
         private int size;
         private byte[] durable = new byte[0];
         private int durableSize;
+        private boolean cutByAnother;
         private final List<ContentChange> changes = new ArrayList<>();
 
         void change(ContentChange c) {
@@ -313,6 +315,26 @@ public final class SimFiles implements DataFiles {
         durableNames.putAll(names);
     }
 
+    /** Durably deletes a file, as another program would. */
+    void vanish(String file) {
+        names.remove(file);
+        durableNames.remove(file);
+    }
+
+    /**
+     * Durably cuts a file to a share of the bytes before its last zeros, as another program would.
+     */
+    void cut(String file, double share) {
+        Content content = Objects.requireNonNull(names.get(file));
+        int used = content.size;
+        while (used > 0 && content.bytes[used - 1] == 0) {
+            used--;
+        }
+        content.change(new ContentChange((int) (used * share), null));
+        content.cutByAnother = true;
+        content.fsync();
+    }
+
     /** Discards none, some or all of the changes that were not fsynced. */
     public void losePower() {
         Surviving surviving = random.pick(List.of(Surviving.values()));
@@ -475,6 +497,10 @@ public final class SimFiles implements DataFiles {
     public void truncate(String file, long size) throws IOException {
         attempt(Operation.TRUNCATE, file);
         Content content = content(file);
+        if (size > content.size && content.cutByAnother) {
+            // The caller cannot know, and a real file stays as it is.
+            return;
+        }
         if (size > content.size) {
             throw new IllegalArgumentException(
                     "cannot truncate " + file + " from size " + content.size + " to " + size);

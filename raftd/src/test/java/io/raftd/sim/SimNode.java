@@ -57,6 +57,9 @@ public final class SimNode {
     /** Whether to restore the files immediately if the node refuses to start. */
     private boolean restoreOnRefusal;
 
+    /** Whether the process has said that it stops for entries which it has lost. */
+    private boolean abandonedLog;
+
     private boolean refused;
     private boolean joined;
     private boolean lost;
@@ -137,6 +140,11 @@ public final class SimNode {
         refused = false;
         awaitsRebuild = false;
         world.coordination().history().excuse();
+    }
+
+    void abandonedLog() {
+        gaveLogUp();
+        abandonedLog = true;
     }
 
     /** Sets the limit on the state for later processes. Null stands for the cluster's usual one. */
@@ -343,6 +351,7 @@ public final class SimNode {
         Violation.unless(process == null, "%s is already running", id());
         paused = false;
         asleepAt = null;
+        abandonedLog = false;
         files.takeFailed();
         try {
             if (release == MixedReleases.OLD && mustBeNew()) {
@@ -697,7 +706,8 @@ public final class SimNode {
             return;
         }
         Violation.unless(
-                files.takeFailed() && failure.kind() == StorageFailure.Kind.FAILED,
+                (files.takeFailed() || abandonedLog)
+                        && failure.kind() == StorageFailure.Kind.FAILED,
                 "%s stops without a disk fault: %s",
                 id(),
                 failure);

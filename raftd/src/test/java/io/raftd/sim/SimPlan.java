@@ -89,6 +89,24 @@ public record SimPlan(
                 false);
     }
 
+    /** Returns a calm plan whose nodes keep only a few entries in memory. */
+    static SimPlan withShortTail(long seed, int nodes) {
+        return new SimPlan(
+                seed,
+                nodes,
+                0,
+                20 * MILLISECOND,
+                Settings.of(SECOND, SECOND / 10, 8 << 20, 8 << 10),
+                SMALLEST_SEGMENT,
+                new SnapshotPolicy(400 << 10, 10_000),
+                Network.GOOD,
+                Clocks.GOOD,
+                EnumSet.noneOf(Fault.class),
+                SECOND,
+                0,
+                false);
+    }
+
     SimPlan withCoordination(boolean enabled) {
         return new SimPlan(
                 seed,

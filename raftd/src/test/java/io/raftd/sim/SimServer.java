@@ -77,6 +77,7 @@ public final class SimServer {
                 new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null),
                 List.of(),
                 journalThread,
+                journalThread,
                 Runnable::run);
         StatusReport report = new StatusReport(
                 node::status,

@@ -56,6 +56,11 @@ final class WatchedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
+        return snapshots.measure(point, state);
+    }
+
+    @Override
     public void verify(Snapshot snapshot) throws IOException {
         snapshots.verify(snapshot);
     }

@@ -1,9 +1,13 @@
 package io.raftd.sim;
 
 import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Write;
 import java.util.List;
 import java.util.UUID;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * in the model of the node's durable state.
  */
 record WatchedStorage(
-        Storage storage, DurableState durableState, EventTrace timeline, Runnable rebuilds)
+        Storage storage, DurableState durableState, EventTrace timeline, SimNode machine)
         implements Storage {
     /** The trace event for writes that have become durable. */
     private record Durable(List<Write> writes) {
@@ -48,7 +52,7 @@ record WatchedStorage(
     @Override
     public RecoveredState rebuild() {
         durableState.dropLog();
-        rebuilds.run();
+        machine.gaveLogUp();
         RecoveredState empty = storage.rebuild();
         durableState.recovered(empty, List.of());
         return empty;
@@ -83,6 +87,23 @@ record WatchedStorage(
     @Override
     public void idle() {
         storage.idle();
+    }
+
+    @Override
+    public FileCheck checkFiles() {
+        return storage.checkFiles();
+    }
+
+    @Override
+    public long rewrite(LogTail tail, long neededFrom) {
+        return storage.rewrite(tail, neededFrom);
+    }
+
+    @Override
+    public StorageFailure abandonLog(Configuration configuration, String loss) {
+        durableState.dropLog();
+        machine.abandonedLog();
+        return storage.abandonLog(configuration, loss);
     }
 
     @Override

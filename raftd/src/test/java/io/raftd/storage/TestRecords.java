@@ -4,6 +4,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
@@ -81,5 +82,11 @@ final class TestRecords {
 
     static List<Write> write(List<Entry> entries) {
         return write(null, entries);
+    }
+
+    /** Returns the last entries of a log that starts at index 1, as a node has them in memory. */
+    static LogTail tail(List<Entry> log, int entries) {
+        return new LogTail(1, 0, Entry.chainSeed(CLUSTER), List.copyOf(log))
+                .from(log.size() - entries + 1L);
     }
 }

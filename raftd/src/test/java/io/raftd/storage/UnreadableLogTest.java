@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.node.NoSnapshots;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.SnapshotPolicy;
@@ -82,7 +81,7 @@ class UnreadableLogTest {
         Opened opened = TestDirectory.open(files);
         Ports ports = new Ports(
                 opened.storage(),
-                new NoSnapshots(),
+                opened.storage().snapshots(),
                 new RecordingTransport(),
                 new KeyValueStore(),
                 Runnable::run,
@@ -162,6 +161,7 @@ class UnreadableLogTest {
         sent.clear();
         StorageFailure failure = catchThrowableOfType(
                 StorageFailure.class, () -> turn(new AppendReply(N2, self, 2, 5, 0)));
+
         assertThat(failure.kind()).isEqualTo(kind);
         assertThat(sent)
                 .filteredOn(AppendEntries.class::isInstance)

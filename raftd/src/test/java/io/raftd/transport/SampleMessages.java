@@ -1,6 +1,7 @@
 package io.raftd.transport;
 
 import io.raftd.names.MemberState;
+import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.raft.model.Configuration;
@@ -109,7 +110,7 @@ final class SampleMessages {
                 NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
                         0, 0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false, "")),
-                new NodeStatus.Alarms(false, false, 0, null),
+                new NodeStatus.Alarms(false, false, 0, LostFiles.NONE, null),
                 NodeStatus.PendingWork.NONE,
                 NodeStatus.Lifecycle.MANUAL);
     }

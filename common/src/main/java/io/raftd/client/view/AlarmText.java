@@ -51,10 +51,18 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         + Phrases.duration(node.getDiskStalledMs()) + " or longer";
             case SNAPSHOT_DAMAGED ->
                 id + " has found its snapshot damaged: " + node.getSnapshotDamage();
+            case FILES_LOST ->
+                id + " has lost files, and "
+                        + (node.getRepairStuck() ? "cannot write" : "is writing") + " them anew: "
+                        + node.getLostFiles();
+            case DIRECTORY_LOST -> id + " has its data only in memory: " + node.getLostFiles();
             case UNKNOWN -> id + " reports the alarm " + code;
         };
         return new AlarmText(
-                alarm.state, alarm.isCritical(), message, Steps.labelled(steps(code, node)));
+                alarm.state,
+                alarm.isCritical() || alarm == AlarmCode.FILES_LOST && node.getRepairStuck(),
+                message,
+                Steps.labelled(steps(code, node)));
     }
 
     /**
@@ -127,6 +135,12 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         Step.deed(
                                 Deed.MEND_DISK, "check that disk, and replace it if it fails", id),
                         Step.note("The alarm ends an hour after the node has a sound snapshot."));
+            case FILES_LOST, DIRECTORY_LOST ->
+                List.of(
+                        Step.note("Do not kill " + id + ": it would not start."),
+                        NodeView.isBeyondRepair(node)
+                                ? Step.run("doctor")
+                                : Step.run("wait", "healthy"));
             case UNKNOWN -> List.of(Step.run("events", "--since", "1h"));
         };
     }

@@ -405,7 +405,8 @@ final class ClusterViewBuilder {
 
     /** During a change, counts the old or the new voters, whichever are worse off. */
     private static Quorum quorum(ClusterView view) {
-        Predicate<NodeView> counts = node -> node.isReachable() && !node.isDamaged();
+        Predicate<NodeView> counts =
+                node -> node.isReachable() && !node.isDamaged() && !node.hasLostDirectory();
         List<NodeView> voters = view.voters().weaker(counts);
         return new Quorum(voters.size(), (int) voters.stream().filter(counts).count());
     }

@@ -1,6 +1,7 @@
 package io.raftd.client.view;
 
 import io.raftd.client.Contact;
+import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
 import java.util.Objects;
@@ -96,6 +97,7 @@ public record NodeView(
     public boolean isUp() {
         return (status != null || witness != null)
                 && !isDamaged()
+                && !hasLostDirectory()
                 && (progress == null || progress.reachable());
     }
 
@@ -118,6 +120,27 @@ public record NodeView(
     /** Returns whether the node answers, but takes no part because its log is damaged. */
     public boolean isDamaged() {
         return status != null && MemberState.DAMAGED.is(status.getState());
+    }
+
+    /** Returns whether the node answers, but takes no part because its data directory is gone. */
+    public boolean hasLostDirectory() {
+        return status != null && hasLostDirectory(status);
+    }
+
+    private static boolean hasLostDirectory(Status node) {
+        return node.getAlarmsList().contains(AlarmCode.DIRECTORY_LOST.word());
+    }
+
+    /**
+     * Returns whether the node has lost files that it cannot write anew, so that a stop loses its
+     * data.
+     */
+    public boolean isBeyondRepair() {
+        return status != null && isBeyondRepair(status);
+    }
+
+    static boolean isBeyondRepair(Status node) {
+        return node.getRepairStuck() || hasLostDirectory(node);
     }
 
     /**

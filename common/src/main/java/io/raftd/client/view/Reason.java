@@ -61,7 +61,11 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** A node has found its snapshot damaged within the last hour. It still works normally. */
         SNAPSHOT_DAMAGED,
         /** A node asks for no certificate, although authentication is off. */
-        ACCEPTS_ANONYMOUS;
+        ACCEPTS_ANONYMOUS,
+        /** Files that a node needs for its next start are lost, and not yet written anew. */
+        FILES_LOST,
+        /** A running node has lost its data directory, and takes no part in the cluster. */
+        DIRECTORY_LOST;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.

@@ -81,7 +81,10 @@ final class Reasons {
         List<String> full = new ArrayList<>();
         Voters<NodeView> withSpace = voters;
         for (NodeView node : view.members()) {
-            if (view.fitness(node) == Fitness.DISK_FULL) {
+            if (view.fitness(node) == Fitness.FILES_LOST) {
+                voters = voters.with(node);
+                withSpace = withSpace.with(node);
+            } else if (view.fitness(node) == Fitness.DISK_FULL) {
                 withSpace = node.isUp() ? withSpace.with(node) : withSpace;
                 if (view.alarms()
                         .contains(new ClusterView.Alarm(AlarmCode.NO_SPACE.word(), node.name()))) {
@@ -166,6 +169,10 @@ final class Reasons {
     }
 
     private void check(NodeView node) {
+        if (node.hasLostDirectory()) {
+            // Its alarm explains all else.
+            return;
+        }
         Progress progress = node.progress();
         Status status = node.status();
         boolean joined = status != null && !status.getCluster().isEmpty();

@@ -24,6 +24,9 @@ record Replication(ClusterView view, long maxLag) {
         List<AlarmCode> alarms = status == null
                 ? List.of()
                 : status.getAlarmsList().stream().map(AlarmCode::of).toList();
+        if (node.hasLostDirectory()) {
+            return Fitness.DIRECTORY_LOST;
+        }
         if (alarms.contains(AlarmCode.DIVERGED)) {
             return Fitness.DIVERGED;
         }
@@ -45,6 +48,9 @@ record Replication(ClusterView view, long maxLag) {
         PeerStatus.Pace pace = view.pace(node);
         if (pace.getStalledMs() > pace.getLimitMs() && node.transfer() == null) {
             return Fitness.STALLED;
+        }
+        if (alarms.contains(AlarmCode.FILES_LOST)) {
+            return Fitness.FILES_LOST;
         }
         return lag(node) == null ? Fitness.FIT : Fitness.LAGGING;
     }

@@ -90,7 +90,9 @@ public final class EventText {
                         ? "the disk answers again"
                         : e.says("kind", "snapshot")
                                 ? "snapshots succeed again"
-                                : "the disk has space again";
+                                : e.says("kind", "files_lost")
+                                        ? "the data directory is complete again"
+                                        : "the disk has space again";
             case RESTORED ->
                 (e.says("scope", "all") ? "all keys" : "a prefix")
                         + optional(" as of index ", e, "backupIndex");

@@ -100,9 +100,18 @@ final class ChangeLog {
 
     /** Returns a copy of the changes that the files may lack, for another thread. */
     List<RecordedChange> unwritten() {
+        return recentAfter(writer.written());
+    }
+
+    /** Returns a copy of all changes that are in the heap, for another thread. */
+    List<RecordedChange> inHeap() {
+        return recentAfter(0);
+    }
+
+    private List<RecordedChange> recentAfter(long position) {
         List<RecordedChange> changes = new ArrayList<>();
         for (Chunk chunk : recent) {
-            if (chunk.end > writer.written()) {
+            if (chunk.end > position) {
                 changes.addAll(requireNonNull(chunk.changes));
             }
         }

@@ -12,7 +12,7 @@ import java.util.List;
 public final class HistorySnapshot implements AutoCloseable {
     private final ChangeLog log;
     private final Runnable release;
-    private final List<RecordedChange> unwritten;
+    private final List<RecordedChange> inHeap;
     private final boolean started;
     private final boolean selfContained;
     private final long limit;
@@ -22,6 +22,8 @@ public final class HistorySnapshot implements AutoCloseable {
     private final long start;
     private final long end;
     private final long readableFrom;
+    private final boolean needsMark;
+    private final long digestChange;
 
     /** The chunks of a history that needs an index, otherwise none. */
     private final List<Chunk> indexed;
@@ -48,8 +50,41 @@ public final class HistorySnapshot implements AutoCloseable {
         readableFrom = history.oldestReadable();
         boolean needsIndex = !selfContained && end - start > log.space.shortBytes();
         indexed = needsIndex ? List.copyOf(log.chunks()) : List.of();
-        unwritten = selfContained ? log.unwritten() : List.of();
+        inHeap = selfContained ? log.inHeap() : List.of();
+        needsMark = started && !selfContained;
+        digestChange = 0;
         release = selfContained ? history.holdLedger() : () -> {};
+    }
+
+    /** Describes an empty history in the format of the given one, for a store at that revision. */
+    public HistorySnapshot(History history, long revision) {
+        log = history.log;
+        started = history.isStarted();
+        selfContained = history.hasLedger();
+        limit = history.limit();
+        oldest = revision + 1;
+        firstChanged = oldest;
+        readableFrom = oldest;
+        changes = 0;
+        start = 0;
+        end = 0;
+        indexed = List.of();
+        inHeap = List.of();
+        release = () -> {};
+        needsMark = false;
+        long digest =
+                selfContained ? Ledger.hash(limit, oldest) : History.hash(oldest, firstChanged);
+        digestChange = started ? digest - history.digest() : 0;
+    }
+
+    /** Returns what leaving out changes adds to the store's digest. */
+    public long digestChange() {
+        return digestChange;
+    }
+
+    /** Returns whether the snapshot relies on the files, and so must {@link #mark} them. */
+    public boolean needsMark() {
+        return needsMark;
     }
 
     public boolean isStarted() {
@@ -86,7 +121,7 @@ public final class HistorySnapshot implements AutoCloseable {
     /** Reads the changes that the snapshot contains. Any thread may call this. */
     public void forEach(Visitor visitor) throws IOException {
         try (HistoryFiles.Input input = log.space.files().open()) {
-            ChangeReader reader = new ChangeReader(input, unwritten, ChangeReader.SEQUENTIAL);
+            ChangeReader reader = new ChangeReader(input, inHeap, ChangeReader.SEQUENTIAL);
             RecordedChange last = null;
             long found = 0;
             for (long position = start; position < end; position = last.end()) {

@@ -20,6 +20,20 @@ public interface SnapshotStore {
      */
     Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException;
 
+    /** Finds the size and the digest that {@link #write} would give, without using the disk. */
+    Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException;
+
+    /** A snapshot whose bytes are made from a view as they are read. */
+    interface Unstored {
+        Snapshot snapshot();
+
+        /** See {@link SnapshotStore#read}. Only reading in order is fast. */
+        byte[] read(long offset, int maxBytes) throws IOException;
+
+        /** Returns when the view is no longer in use. */
+        void close();
+    }
+
     /**
      * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. Returns fewer
      * bytes if the end of the snapshot is reached.

@@ -126,6 +126,14 @@ public interface StateMachine {
      */
     View view();
 
+    /**
+     * Like {@link #view}, but leaves out what the machine keeps in files. Its bytes suit a backup,
+     * and no replica.
+     */
+    default View viewOfMemory() {
+        return view();
+    }
+
     /** An immutable view of the state. */
     interface View {
         /** Serializes the whole state. Equal states produce equal bytes. */
@@ -147,6 +155,9 @@ public interface StateMachine {
         default boolean isUrgent() {
             return false;
         }
+
+        /** Makes the view {@linkplain #isUrgent urgent}. */
+        default void hurry() {}
 
         /** Frees the view, on the event loop. The machine may apply nothing more until then. */
         default void close() {}

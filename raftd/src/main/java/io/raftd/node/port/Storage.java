@@ -1,6 +1,8 @@
 package io.raftd.node.port;
 
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Write;
 import java.util.List;
 import java.util.UUID;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All methods except {@link #close} and those that never block run on the disk thread, one call
  * at a time, and may block. A failed write or fsync throws {@link StorageFailure}. The storage must
- * not be used after such a failure.
+ * not be used after such a failure, unless it {@link StorageFailure#mayBeLostFile}.
  */
 public interface Storage extends AutoCloseable {
     /**
@@ -77,6 +79,29 @@ public interface Storage extends AutoCloseable {
      * space too.
      */
     void probe();
+
+    /**
+     * Looks for files that another program has deleted, replaced or cut, and removes what would
+     * keep the node from starting. The work does not grow with the size of the files.
+     */
+    FileCheck checkFiles();
+
+    /**
+     * Writes the hard state and the end of the log anew, as far as {@link #checkFiles} has found
+     * them lost. Entries that the caller does not know to be durable may be dropped.
+     *
+     * @param neededFrom the first entry that the node has yet to apply. If the tail starts later,
+     *     the entries before it are read from the lost files if that is still possible.
+     * @return the index from which the log is intact, or 0 if the disk is full. Until a snapshot
+     *     covers the entries before it, a start finds the log damaged.
+     */
+    long rewrite(LogTail tail, long neededFrom);
+
+    /**
+     * Marks the replica as rebuilding if the other voters can elect a leader without it, and
+     * returns the failure with which the node must stop.
+     */
+    StorageFailure abandonLog(Configuration configuration, String loss);
 
     /**
      * Returns whether the disk has no space for new entries. Even then, the writes that are already

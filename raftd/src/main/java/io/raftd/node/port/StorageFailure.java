@@ -3,6 +3,7 @@ package io.raftd.node.port;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.io.Serial;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -68,5 +69,10 @@ public final class StorageFailure extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Returns whether a file that was deleted or cut can be the cause. */
+    public boolean mayBeLostFile() {
+        return kind == Kind.CORRUPT || getCause() instanceof NoSuchFileException;
     }
 }

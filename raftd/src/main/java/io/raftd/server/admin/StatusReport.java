@@ -6,6 +6,7 @@ import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
 import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
+import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.Archive;
@@ -175,6 +176,15 @@ public final class StatusReport {
         if (now.alarms().diskStalledMs() > 0) {
             status.addAlarms(AlarmCode.DISK_STALLED.word())
                     .setDiskStalledMs(now.alarms().diskStalledMs());
+        }
+        LostFiles lost = now.alarms().lostFiles();
+        if (lost.stage() != LostFiles.Stage.NONE) {
+            AlarmCode code = lost.stage() == LostFiles.Stage.DIRECTORY
+                    ? AlarmCode.DIRECTORY_LOST
+                    : AlarmCode.FILES_LOST;
+            status.addAlarms(code.word())
+                    .setLostFiles(lost.text())
+                    .setRepairStuck(lost.stage() == LostFiles.Stage.STUCK);
         }
         if (!now.snapshots().damage().isEmpty()) {
             status.addAlarms(AlarmCode.SNAPSHOT_DAMAGED.word())

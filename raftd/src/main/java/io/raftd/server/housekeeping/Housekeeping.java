@@ -47,16 +47,22 @@ public final class Housekeeping {
     /**
      * Creates the tasks. This constructor blocks while it reads the time of the last backup from
      * disk, so call it before the node starts to serve requests.
+     *
+     * @param dataWrites runs the writes to the data directory
      */
     public Housekeeping(
-            Options options, List<String> settings, Executor background, Executor loop) {
+            Options options,
+            List<String> settings,
+            Executor background,
+            Executor dataWrites,
+            Executor loop) {
         this.options = options;
         this.settings = settings;
         this.background = background;
         process = new ProcessUsage(background);
         this.loop = loop;
         backups = new BackupTime(
-                options.data, options.backupInterval, background, System.currentTimeMillis());
+                options.data, options.backupInterval, dataWrites, System.currentTimeMillis());
         endpoints = options.endpoints == null
                 ? null
                 : new BackgroundFile(options.endpoints.path(), "rw-r--r--", background);

@@ -17,6 +17,7 @@ public final class DamagedFiles {
         files.fsyncDirectory("");
         clear(files);
         for (String file : damaged) {
+            files.release(file);
             int slash = file.indexOf('/');
             if (files.list(file.substring(0, slash)).contains(file.substring(slash + 1))) {
                 files.rename(file, aside + file.substring(slash));

@@ -4,7 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file operations that the storage needs on one data directory. Only one thread at a time may
@@ -48,6 +50,27 @@ public interface DataFiles extends Closeable {
 
     /** Returns the size of a file in bytes. */
     long size(String file) throws IOException;
+
+    /** What a name stands for. {@code id} tells a file from another that has taken its name. */
+    record Stat(Object id, long size) {}
+
+    /**
+     * Looks a name up in the directory, and returns null if nothing has it. The other methods may
+     * go on using a file that another program has deleted or replaced, until {@link #release}.
+     */
+    default @Nullable Stat stat(String name) throws IOException {
+        try {
+            return new Stat("", name.isEmpty() ? 0 : size(name));
+        } catch (NoSuchFileException missing) {
+            return null;
+        }
+    }
+
+    /** Closes a file if it is open. */
+    default void release(String file) throws IOException {}
+
+    /** Sets whether all changes fail, also those of the instances {@link #forAnotherThread}. */
+    default void fence(boolean on) {}
 
     /**
      * Reads until {@code into} is full or the file ends. Returns the number of bytes read, which is

@@ -16,13 +16,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,7 @@ public final class DiskFiles implements DataFiles {
     private final LongConsumer fsynced;
     private AtomicLong bytesRead = new AtomicLong();
     private LongConsumer onRead = bytes -> {};
+    private AtomicBoolean fenced = new AtomicBoolean();
 
     /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -175,6 +179,28 @@ public final class DiskFiles implements DataFiles {
     }
 
     @Override
+    public @Nullable Stat stat(String name) throws IOException {
+        try {
+            BasicFileAttributes found =
+                    java.nio.file.Files.readAttributes(path(name), BasicFileAttributes.class);
+            return new Stat(Objects.requireNonNullElse(found.fileKey(), ""), found.size());
+        } catch (NoSuchFileException missing) {
+            return null;
+        }
+    }
+
+    @Override
+    public void fence(boolean on) {
+        fenced.set(on);
+    }
+
+    private void checkFence() throws IOException {
+        if (fenced.get()) {
+            throw new IOException("the node has lost its data directory");
+        }
+    }
+
+    @Override
     public int read(String file, long position, ByteBuffer into) throws IOException {
         FileChannel channel = opened(file).channel;
         int done = 0;
@@ -202,7 +228,7 @@ public final class DiskFiles implements DataFiles {
 
     @Override
     public void create(String file) throws IOException {
-        forget(file);
+        release(file);
         taking(1, file, () -> {
             keep(file, CREATE, READ, WRITE, TRUNCATE_EXISTING).resized = true;
         });
@@ -235,6 +261,7 @@ public final class DiskFiles implements DataFiles {
      * some, and some file systems delay allocation until the fsync.
      */
     private void taking(int bytes, String file, Action action) throws IOException {
+        checkFence();
         try {
             action.run();
         } catch (IOException e) {
@@ -255,6 +282,7 @@ public final class DiskFiles implements DataFiles {
 
     @Override
     public void truncate(String file, long size) throws IOException {
+        checkFence();
         OpenFile f = opened(file);
         f.resized = true;
         f.knownSize = 0;
@@ -266,10 +294,10 @@ public final class DiskFiles implements DataFiles {
         taking(0, to, () -> {
             java.nio.file.Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
         });
-        forget(to);
-        if (to.startsWith(ArchivedFiles.DIRECTORY + "/")) {
+        release(to);
+        if (!Objects.equals(path(from).getParent(), path(to).getParent())) {
             // Another thread will delete the file, which frees no space while it is open here.
-            forget(from);
+            release(from);
         }
         OpenFile moved = open.remove(from);
         if (moved != null) {
@@ -279,7 +307,8 @@ public final class DiskFiles implements DataFiles {
 
     @Override
     public void delete(String file) throws IOException {
-        forget(file);
+        checkFence();
+        release(file);
         java.nio.file.Files.delete(path(file));
     }
 
@@ -320,13 +349,14 @@ public final class DiskFiles implements DataFiles {
     public DataFiles forAnotherThread() {
         DiskFiles other = new DiskFiles(root, store, readOnly, true, null, nanos -> {});
         other.bytesRead = bytesRead;
+        other.fenced = fenced;
         return other;
     }
 
     @Override
     public void close() throws IOException {
         for (String file : List.copyOf(open.keySet())) {
-            forget(file);
+            release(file);
         }
         if (lock != null) {
             lock.close();
@@ -398,7 +428,8 @@ public final class DiskFiles implements DataFiles {
         return false;
     }
 
-    private void forget(String file) throws IOException {
+    @Override
+    public void release(String file) throws IOException {
         OpenFile f = open.remove(file);
         if (f != null) {
             f.channel.close();

@@ -8,14 +8,16 @@ import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps {@link DataFiles} so that the first I/O failure is permanent: every later call throws the
  * same exception. Continuing would be unsafe, because the contents of the disk are unknown after a
  * failed write or fsync. The next fsync can succeed even though the kernel has discarded the
- * unwritten data.
+ * unwritten data. A missing file leaves no such doubt, and fails only the one call.
  *
  * <p>Methods whose names start with {@code try} are for optional writes. They return false on a
  * full disk instead of failing.
@@ -34,7 +36,8 @@ public final class FailStopFiles implements AutoCloseable {
         this.files = files;
     }
 
-    private interface Call<T> {
+    /** An operation on the wrapped files. */
+    public interface Call<T> {
         T run() throws IOException;
     }
 
@@ -59,6 +62,15 @@ public final class FailStopFiles implements AutoCloseable {
 
     public long size(String file) {
         return call("read", file, () -> files.size(file));
+    }
+
+    public DataFiles.@Nullable Stat stat(String name) {
+        return call("look for", name, () -> Optional.ofNullable(files.stat(name)))
+                .orElse(null);
+    }
+
+    public void release(String file) {
+        act("close", file, () -> files.release(file));
     }
 
     public int read(String file, long position, ByteBuffer into) {
@@ -124,13 +136,24 @@ public final class FailStopFiles implements AutoCloseable {
         act("rename", from, () -> files.rename(from, to));
     }
 
+    /** Deletes a file, unless another program has. */
     public void delete(String file) {
-        act("delete", file, () -> files.delete(file));
+        remove(file, () -> files.delete(file));
+    }
+
+    private void remove(String file, Action removal) {
+        act("delete", file, () -> {
+            try {
+                removal.run();
+            } catch (NoSuchFileException gone) {
+                files.release(file);
+            }
+        });
     }
 
     /** See {@link ArchivedFiles#moveOrDelete}. */
     public void archive(String file, String archived) {
-        act("delete", file, () -> ArchivedFiles.moveOrDelete(files, file, archived));
+        remove(file, () -> ArchivedFiles.moveOrDelete(files, file, archived));
     }
 
     /** See {@link DamagedFiles#setAside}. */
@@ -182,10 +205,13 @@ public final class FailStopFiles implements AutoCloseable {
         });
     }
 
-    private <T> T call(String what, String file, Call<T> call) {
+    /** Runs an operation whose failure reads "cannot WHAT FILE". */
+    public <T> T call(String what, String file, Call<T> call) {
         check();
         try {
             return call.run();
+        } catch (NoSuchFileException e) {
+            throw failed(what, file, e);
         } catch (IOException e) {
             failure = failed(what, file, e);
             throw failure;

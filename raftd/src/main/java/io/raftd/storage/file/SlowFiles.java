@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps {@link DataFiles} and delays each file fsync, to simulate a slow disk. Instances returned
@@ -36,6 +37,21 @@ public record SlowFiles(DataFiles files, AtomicLong delayMs, LongConsumer fsynce
     @Override
     public long size(String file) throws IOException {
         return files.size(file);
+    }
+
+    @Override
+    public @Nullable Stat stat(String name) throws IOException {
+        return files.stat(name);
+    }
+
+    @Override
+    public void release(String file) throws IOException {
+        files.release(file);
+    }
+
+    @Override
+    public void fence(boolean on) {
+        files.fence(on);
     }
 
     @Override

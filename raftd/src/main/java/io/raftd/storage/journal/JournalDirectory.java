@@ -54,7 +54,7 @@ public final class JournalDirectory implements Journal {
         if (bytes > Math.min(JournalFormat.MAX_RECORD, limits.fileBytes - JournalFormat.HEADER)) {
             throw new IOException("an event of " + event.length + " bytes is too large");
         }
-        Tail into = tail == null ? open() : tail;
+        Tail into = tail == null || isLost(tail) ? open() : tail;
         tail = null;
         if (into.end + bytes > limits.fileBytes) {
             into = begin();
@@ -63,6 +63,16 @@ public final class JournalDirectory implements Journal {
         files.write(into.file, into.end, ByteBuffer.wrap(record));
         tail = new Tail(into.file, into.end + bytes);
         nextSeq++;
+    }
+
+    /** Returns whether another program has deleted or cut the file, and then closes it. */
+    private boolean isLost(Tail last) throws IOException {
+        DataFiles.Stat found = files.stat(last.file);
+        boolean lost = found == null || found.size() < last.end;
+        if (lost) {
+            files.release(last.file);
+        }
+        return lost;
     }
 
     private Tail open() throws IOException {

@@ -107,6 +107,14 @@ public final class CommitHint {
         found = EntryId.NONE;
     }
 
+    /** Has the next {@link #write} create the file again, if it was deleted. */
+    public void check() {
+        if (exists && disk.stat(FILE) == null) {
+            exists = false;
+            written = EntryId.NONE;
+        }
+    }
+
     /** Notes that an entry is committed. Does nothing if a later entry was already noted. */
     public void note(Entry entry) {
         if (entry.index() > noted.index) {

@@ -199,7 +199,7 @@ public final class LogRecovery implements LogVisitor {
 
     @Override
     public void segment(SegmentHeader header, long bytes) {
-        segments.add(new Segment(header, bytes));
+        segments.add(new Segment(header, bytes, new SegmentWatch(disk, header.file())));
         lastMarkOffset = SegmentHeader.BYTES;
     }
 

@@ -1,9 +1,10 @@
 package io.raftd.storage.log;
 
 import io.raftd.raft.model.Entry;
-
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The in-memory metadata of one log file. To find records quickly, it remembers the position of one
@@ -14,6 +15,7 @@ final class Segment {
 
     private final SegmentHeader header;
     private final String file;
+    private final @Nullable SegmentWatch watch;
     private final List<Slot> slots = new ArrayList<>();
     private long tail = SegmentHeader.BYTES;
     private long nextIndex;
@@ -30,9 +32,11 @@ final class Segment {
      */
     record Slot(long index, long position, int chain, long term) {}
 
-    Segment(SegmentHeader header, long allocated) {
+    /** {@code watch} is null for a file that is only read. */
+    Segment(SegmentHeader header, long allocated, @Nullable SegmentWatch watch) {
         this.header = header;
         this.file = header.file();
+        this.watch = watch;
         this.nextIndex = header.firstIndex();
         this.chain = header.chain();
         this.term = header.previousTerm();
@@ -93,6 +97,14 @@ final class Segment {
 
     SegmentHeader header() {
         return header;
+    }
+
+    SegmentWatch watch() {
+        return Objects.requireNonNull(watch);
+    }
+
+    boolean isLost() {
+        return watch().loss() != null;
     }
 
     String file() {

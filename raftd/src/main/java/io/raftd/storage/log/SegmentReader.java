@@ -59,7 +59,7 @@ public final class SegmentReader {
             throw Defect.damage(file, 0, defect).failure();
         }
         Segment segment =
-                scanned.computeIfAbsent(SegmentHeader.decode(bytes), h -> new Segment(h, 0));
+                scanned.computeIfAbsent(SegmentHeader.decode(bytes), h -> new Segment(h, 0, null));
         if (scanned.size() > MAX_SEGMENTS) {
             scanned.remove(scanned.keySet().iterator().next());
         }

@@ -3,6 +3,7 @@ package io.raftd.storage.log;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DirectoryLayout;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -219,6 +221,7 @@ public final class SegmentedLog {
         long to = segment.tail() - missing;
         if (batch.flip().hasRemaining()) {
             disk.writeDisplacing(segment.file(), to - batch.remaining(), batch);
+            segment.watch().written(to - batch.limit(), batch);
         }
         batch.clear();
         segment.allocate(Math.max(segment.allocated(), to));
@@ -244,12 +247,15 @@ public final class SegmentedLog {
         return next;
     }
 
-    /** Creates a segment file durably. Returns null if the disk is full. */
-    private @Nullable Segment createSegment(Slot start, boolean reset) {
+    SegmentHeader header(Slot start, boolean reset) {
         UUID random = uuids.get();
         long nonce = random.getMostSignificantBits() ^ random.getLeastSignificantBits();
-        SegmentHeader header = new SegmentHeader(
-                cluster, start.index(), start.chain(), start.term(), reset, nonce);
+        return new SegmentHeader(cluster, start.index(), start.chain(), start.term(), reset, nonce);
+    }
+
+    /** Creates a segment file durably. Returns null if the disk is full. */
+    private @Nullable Segment createSegment(Slot start, boolean reset) {
+        SegmentHeader header = header(start, reset);
         String temporary = header.file() + TEMP_SUFFIX;
         if (!disk.tryCreate(temporary)) {
             return null;
@@ -263,7 +269,9 @@ public final class SegmentedLog {
         disk.fsync(temporary);
         disk.rename(temporary, header.file());
         disk.fsyncDirectory(DirectoryLayout.LOG);
-        return new Segment(header, bytes);
+        Segment created = new Segment(header, bytes, new SegmentWatch(disk, header.file()));
+        created.watch().written(0, ByteBuffer.wrap(header.encode()));
+        return created;
     }
 
     /**
@@ -278,6 +286,7 @@ public final class SegmentedLog {
         }
         deleteAfter(from);
         Segment segment = active();
+        segment.watch().check(segment.tail(), false);
         Slot place = scanTo(segment, from).place();
         disk.truncate(segment.file(), place.position());
         disk.fsync(segment.file());
@@ -456,6 +465,48 @@ public final class SegmentedLog {
     /** Returns the number of bytes that can be appended even if the disk fills up. */
     private long reserved() {
         return disk.reservesRoom() ? active().allocated() - active().tail() : 0;
+    }
+
+    /** Checks the files, and says what has happened to each one that is lost. */
+    public List<String> losses() {
+        segments.forEach(each -> each.watch().check(each.tail(), each == active()));
+        return segments.stream()
+                .flatMap(each -> Stream.ofNullable(each.watch().loss()))
+                .toList();
+    }
+
+    /**
+     * Makes the log go on without its lost files; see {@link io.raftd.node.port.Storage#rewrite}.
+     * Returns false if the disk is full. The files before a gap stay on disk, but are no longer
+     * part of this log.
+     */
+    public boolean rewrite(LogTail tail, long neededFrom) {
+        LogRewrite rewrite = new LogRewrite(disk, this, List.copyOf(segments), tail);
+        List<Segment> intact = rewrite.run(neededFrom);
+        if (intact.isEmpty()) {
+            return false;
+        }
+        segments.clear();
+        segments.addAll(intact);
+        segmentsChanged();
+        batch.clear();
+        endsWithMark = false;
+        idle();
+        return true;
+    }
+
+    /** Returns the place just before a stored entry. */
+    Slot place(long index) {
+        return scanTo(segments.get(holding(index)), index).place();
+    }
+
+    public long firstIndex() {
+        return segments.get(0).firstIndex();
+    }
+
+    /** Returns the files of the log, oldest first. */
+    public List<String> files() {
+        return segments.stream().map(Segment::file).toList();
     }
 
     public LogUsage stats() {

@@ -17,6 +17,7 @@ import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.FileInput;
+import io.raftd.storage.file.KnownFile;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.text.Phrases;
 import java.io.IOException;
@@ -67,7 +68,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final HistoryDirectory history;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
-    private @Nullable Snapshot damaged;
+    private volatile @Nullable Snapshot damaged;
+    private volatile @Nullable NewestFile newestFile;
     private volatile boolean closed;
     private volatile boolean archiving;
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
@@ -90,6 +92,48 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public void setCluster(UUID id, @Nullable Snapshot stored) {
         cluster = id;
         newest = stored;
+        newestFile = stored == null
+                ? null
+                : new NewestFile(stored, new FailStopFiles(files).stat(file(stored)));
+    }
+
+    private static String file(Snapshot snapshot) {
+        return SnapshotHeader.file(snapshot.index(), snapshot.term());
+    }
+
+    /** What another program has done to the file of a snapshot. */
+    public record Loss(Snapshot snapshot, String text) {}
+
+    /** The file of the newest snapshot. Only the caller of {@link #loss} changes it. */
+    private static final class NewestFile {
+        final Snapshot snapshot;
+        final KnownFile known;
+
+        @Nullable
+        Loss loss;
+
+        NewestFile(Snapshot snapshot, DataFiles.@Nullable Stat found) {
+            this.snapshot = snapshot;
+            known = KnownFile.of(file(snapshot), found);
+        }
+    }
+
+    /**
+     * Checks that the newest snapshot still has its file, and returns null if so. One other thread
+     * may call this with its own files, and does not wait for a snapshot in progress.
+     */
+    public @Nullable Loss loss(FailStopFiles disk) {
+        NewestFile last = newestFile;
+        if (last == null) {
+            return null;
+        }
+        String text = last.known.loss(disk, last.snapshot.bytes());
+        // This node itself removes a file that is damaged or no longer the newest.
+        if (text != null && !last.snapshot.equals(damaged) && last == newestFile) {
+            last.loss = new Loss(last.snapshot, text);
+            damaged = last.snapshot;
+        }
+        return last.loss;
     }
 
     /** Sets whether {@link #retain} moves old snapshots to the archive or deletes them. */
@@ -154,6 +198,16 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return written;
     }
 
+    @Override
+    public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
+        meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
+        try {
+            return new StreamedSnapshot(cluster(), point, state, meter::count);
+        } finally {
+            meter.end();
+        }
+    }
+
     /** Writes a file sequentially, and fsyncs it every {@link #STEP} bytes. */
     private final class Output extends OutputStream {
         private final String file;
@@ -172,7 +226,11 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         @Override
         public void write(byte[] b, int offset, int length) throws IOException {
             checkOpen();
+            if (files.size(file) < position) {
+                throw new IOException(file + " was cut while it was written");
+            }
             room.append(files, file, position, ByteBuffer.wrap(b, offset, length));
+
             position += length;
             meter.count(length);
             room.snapshotReached(position);
@@ -193,6 +251,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private void keep(Snapshot snapshot) throws IOException {
         files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
         if (snapshot.index() >= newestIndex()) {
+            newestFile = new NewestFile(snapshot, files.stat(file(snapshot)));
             newest = snapshot;
             room.survey().expectIncoming(0);
         }

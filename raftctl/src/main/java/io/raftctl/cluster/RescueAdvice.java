@@ -1,0 +1,81 @@
+package io.raftctl.cluster;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the steps for running nodes whose data is only in their memory. Such a node may be
+ * stopped only while the others commit, or after a backup.
+ */
+record RescueAdvice(ClusterView view) {
+    private static final String FILE = "rescue.snap";
+    private static final Step BACKUP =
+            Step.of("before you stop any node:").command("snapshot", "save", FILE, "--stale");
+
+    private List<String> lostVoters() {
+        return MemberLookup.voters(view, NodeView::isBeyondRepair);
+    }
+
+    /** Returns whether the other voters are too few for a quorum, even if all of them run. */
+    private boolean isQuorumLost() {
+        return view.voters().surplus(node -> !node.isBeyondRepair()) < 0;
+    }
+
+    /** Puts the backup before the steps for a cluster without a leader, if it needs one. */
+    List<Step> before(List<Step> steps) {
+        if (lostVoters().isEmpty()) {
+            return steps;
+        }
+        return isQuorumLost()
+                ? List.of(BACKUP)
+                : Stream.concat(Stream.of(BACKUP), steps.stream()).toList();
+    }
+
+    List<Step> of(NodeView node) {
+        String id = node.name();
+        Step resume = Step.note(
+                node.hasLostDirectory()
+                        ? "If the directory was only moved, move it back: " + id + " then goes on."
+                        : id + " keeps trying, and succeeds once that cause is gone.");
+        NodeView leader = view.leaderNode();
+        if (leader != null && !isQuorumLost() && new MemberAdvice(view).canChange()) {
+            NodeView seed = view.usableVoters().stream().findFirst().orElse(leader);
+            return List.of(
+                    resume,
+                    Step.deed(
+                            Deed.START_EMPTY,
+                            "stop " + id + " and start it empty, with --join " + seed.address(),
+                            id),
+                    node.isVoter()
+                            ? Step.note("and then:").command("member", "replace", id, id)
+                            : Step.note("and then:").command("doctor"));
+        }
+        if (!isQuorumLost() || lostVoters().indexOf(id) != 0) {
+            return List.of(BACKUP);
+        }
+        return List.of(
+                BACKUP,
+                resume,
+                Step.deed(
+                        Deed.STOP,
+                        "stop all nodes",
+                        view.members().stream().map(NodeView::name).toList()),
+                Step.of("on the host of " + id + ":")
+                        .command(
+                                "snapshot",
+                                "restore",
+                                FILE,
+                                "--data-dir",
+                                "DIR",
+                                "--id",
+                                id,
+                                "--listen",
+                                node.address()),
+                Step.of("start " + id + ", and add the others with empty directories"));
+    }
+}

@@ -1,0 +1,193 @@
+package io.raftd.node;
+
+import io.raftd.node.LostFiles.Stage;
+import io.raftd.node.port.FileCheck;
+import io.raftd.node.port.FileCheck.Verdict;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Storage;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Configuration;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Writes a node's state anew from memory when another program has deleted, replaced or cut its
+ * files.
+ *
+ * <ol>
+ *   <li>The hard state and the end of the log are written again. Only this step holds up writes.
+ *   <li>If the log then has a gap, or the snapshot is lost, a new snapshot is taken.
+ *   <li>The log is compacted to the end of the gap.
+ * </ol>
+ *
+ * No snapshot can cover a gap with entries that the node has not applied. The node then saves what
+ * it has applied, and stops as one that has lost its log.
+ */
+final class FileRepair {
+    private static final int NAMED_FILES = 3;
+
+    /** One snapshot may fail because its own file was deleted with the others. */
+    private static final int SNAPSHOT_ATTEMPTS = 2;
+
+    private final Raft raft;
+    private final DiskQueue disk;
+    private final Storage storage;
+    private final SnapshotCoordinator snapshots;
+    private final Supplier<LostFiles.Listener> listener;
+
+    /** The first few losses since the files were last intact. */
+    private final Set<String> losses = new LinkedHashSet<>();
+
+    private FileCheck files = FileCheck.INTACT;
+    private LostFiles status = LostFiles.NONE;
+    private boolean rewriteDue;
+    private boolean diskFull;
+    private boolean abandoned;
+    private long intactFrom;
+
+    /** How many snapshots had failed before this repair. */
+    private long earlierFailures;
+
+    FileRepair(
+            Raft raft,
+            DiskQueue disk,
+            Storage storage,
+            SnapshotCoordinator snapshots,
+            Supplier<LostFiles.Listener> listener) {
+        this.raft = raft;
+        this.disk = disk;
+        this.storage = storage;
+        this.snapshots = snapshots;
+        this.listener = listener;
+        disk.onCheck(this::found);
+    }
+
+    private void found(FileCheck check) {
+        if (status.stage() == Stage.NONE || status.stage() == Stage.DIRECTORY) {
+            earlierFailures = snapshots.failures();
+        }
+        files = check;
+        rewriteDue = check.verdict() == Verdict.NEEDS_REWRITE;
+        if (check.verdict() == Verdict.INTACT && !abandoned) {
+            losses.clear();
+        } else if (check.verdict() != Verdict.DIRECTORY_LOST) {
+            check.losses().stream()
+                    .takeWhile(loss -> losses.size() <= NAMED_FILES)
+                    .forEach(losses::add);
+        }
+        if (check.lostSnapshot() != null) {
+            snapshots.replace(check.lostSnapshot());
+        }
+        if (!check.strays().isEmpty()) {
+            listener.get().setAside(check.strays());
+        }
+        report();
+    }
+
+    /** Takes the next step. Call this after the core's writes of a turn are queued. */
+    void turn() {
+        if (rewriteDue && !disk.isBusy()) {
+            rewriteDue = false;
+            disk.rewrite(raft.durableTail(), raft.handedOut() + 1, this::rewritten);
+        } else if (abandoned) {
+            stopOnceSaved();
+        } else if (intactFrom > raft.firstIndex()) {
+            raft.compactBefore(intactFrom);
+            if (intactFrom <= raft.firstIndex()) {
+                disk.check();
+            }
+        }
+    }
+
+    private void rewritten(long first) {
+        diskFull = first == 0;
+        intactFrom = Math.max(intactFrom, first);
+        if (intactFrom > raft.handedOut() + 1) {
+            abandoned = true;
+            disk.abandon();
+        }
+        snapshots.requireToStart(Math.min(intactFrom - 1, raft.handedOut()));
+        report();
+    }
+
+    private void stopOnceSaved() {
+        if (files.isUsable() && !snapshots.isNeededToStart() && !disk.isBusy()) {
+            Configuration configuration = raft.configuration();
+            String loss = named();
+            disk.run(() -> {
+                throw storage.abandonLog(configuration, loss);
+            });
+        }
+    }
+
+    private void report() {
+        LostFiles next = judge();
+        if (!next.equals(status)) {
+            status = next;
+            listener.get().changed(next);
+        }
+    }
+
+    private LostFiles judge() {
+        if (files.verdict() == Verdict.DIRECTORY_LOST) {
+            return new LostFiles(Stage.DIRECTORY, files.losses().get(0));
+        }
+        if (losses.isEmpty()) {
+            return LostFiles.NONE;
+        }
+        String obstacle =
+                diskFull ? "the disk is full" : snapshotsFail() ? snapshots.problem() : null;
+        return obstacle == null
+                ? new LostFiles(Stage.REWRITING, named())
+                : new LostFiles(Stage.STUCK, named() + "; " + obstacle);
+    }
+
+    private boolean snapshotsFail() {
+        return snapshots.failures() - earlierFailures >= SNAPSHOT_ATTEMPTS;
+    }
+
+    private String named() {
+        return String.join(", ", losses.stream().limit(NAMED_FILES).toList())
+                + (losses.size() > NAMED_FILES ? ", and more" : "");
+    }
+
+    LostFiles status() {
+        return status;
+    }
+
+    /** Returns whether the node must neither send nor take the messages of Raft. */
+    boolean isWithdrawn() {
+        return abandoned || files.verdict() == Verdict.DIRECTORY_LOST;
+    }
+
+    /** Drops a message or refuses a write if the node has withdrawn, and returns whether it did. */
+    boolean turnsAway(Input input) {
+        if (!isWithdrawn()) {
+            return false;
+        }
+        if (input instanceof Input.Propose || input instanceof Input.ChangeMembers) {
+            String problem = raft.self().node() + " can store nothing: " + status.text();
+            ((Input.Request) input).reply().refused(new Refusal(Refusal.Reason.NO_LEADER, problem));
+            return true;
+        }
+        return input instanceof Input.Received || input instanceof Input.Receiving;
+    }
+
+    /** Checks the files at once, and gives a repair that has failed one more attempt. */
+    void checkBeforeStop() {
+        earlierFailures = Math.max(earlierFailures, snapshots.failures() - SNAPSHOT_ATTEMPTS + 1);
+        diskFull = false;
+        disk.check();
+    }
+
+    /** Returns whether the node is writing something that its next start needs. */
+    boolean isRepairing() {
+        return status.stage() == Stage.REWRITING
+                || status.stage() == Stage.NONE
+                        && snapshots.isNeededToStart()
+                        && snapshots.recentFailure() == null;
+    }
+}

@@ -1,0 +1,38 @@
+package io.raftd.node;
+
+import java.util.List;
+
+/**
+ * What a node has lost of the files that its next start needs.
+ *
+ * @param text names the files and what has happened to them
+ */
+public record LostFiles(Stage stage, String text) {
+    public static final LostFiles NONE = new LostFiles(Stage.NONE, "");
+
+    /** How the repair stands. */
+    public enum Stage {
+        NONE,
+        /** The node is writing its state anew. */
+        REWRITING,
+        /** That keeps failing. */
+        STUCK,
+        /** The directory or its identity is gone. The node takes no part in its cluster. */
+        DIRECTORY
+    }
+
+    /** Returns whether the node's memory has data that it cannot store. */
+    public boolean isBeyondRepair() {
+        return stage == Stage.STUCK || stage == Stage.DIRECTORY;
+    }
+
+    /** Is told, on the event loop, what becomes of a node's files. */
+    public interface Listener {
+        Listener NONE = new Listener() {};
+
+        default void changed(LostFiles lost) {}
+
+        /** See {@link io.raftd.node.port.FileCheck#strays}. */
+        default void setAside(List<String> strays) {}
+    }
+}

@@ -1,0 +1,208 @@
+package io.raftd.sim;
+
+import static io.raftd.sim.Scenario.appliedIndex;
+import static io.raftd.sim.Scenario.lastIndex;
+import static io.raftd.sim.Scenario.replica;
+import static io.raftd.sim.Scenario.status;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.acceptance.Case;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.Proposal;
+import io.raftd.names.MemberState;
+import io.raftd.node.LostFiles.Stage;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.model.Message;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Simulated scenarios in which another program deletes or cuts the files of running nodes. */
+class LostFilesScenarioTest {
+    private static final byte[] VALUE = "v".repeat(3000).getBytes(UTF_8);
+
+    private static Stage stage(SimNode node) {
+        return status(node).alarms().lostFiles().stage();
+    }
+
+    private static List<String> files(SimNode node, String pattern) {
+        return node.files().image().keySet().stream()
+                .filter(name -> name.matches(pattern))
+                .toList();
+    }
+
+    private static void fill(Scenario cluster, int writes) {
+        for (int i = 0; i < writes; i++) {
+            CapturedReply<Result> reply = cluster.put(cluster.leader(), "k" + i % 7, VALUE);
+            cluster.await("the write succeeds", SECOND, () -> reply.value() != null);
+        }
+    }
+
+    /** Each start compares the disk with all that the node has reported as durable. */
+    private static void restartAll(Scenario cluster) {
+        cluster.nodes().forEach(SimNode::losePower);
+        cluster.nodes().forEach(SimNode::startIfDown);
+        cluster.world().settle();
+        cluster.world().agree();
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("lost.seeds", 12));
+    }
+
+    @Case("S60")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void nothingIsLostWhicheverFilesGoOnWhicheverNodes(long seed) {
+        SeededRandom random = new SeededRandom(seed);
+        Scenario cluster =
+                new Scenario(SimPlan.withShortTail(seed, random.pick(List.of(1, 3, 3, 5))));
+        fill(cluster, random.below(200));
+        for (int round = 0; round < 6; round++) {
+            if (random.withProbability(0.4)) {
+                cluster.isolate(random.pick(cluster.nodes()));
+            }
+            for (int step = 0; step < 40; step++) {
+                cluster.nodes().forEach(node -> offerWrite(cluster, node));
+                if (random.withProbability(0.15)) {
+                    damage(random.pick(cluster.nodes()), random);
+                }
+                cluster.run(random.exponential(random.pick(List.of(1L, 150L)) * MILLISECOND));
+            }
+            cluster.network().heal();
+        }
+        cluster.run(10 * SECOND);
+        assertThat(cluster.nodes())
+                .allMatch(node -> node.starts() == 1 && stage(node) == Stage.NONE);
+        restartAll(cluster);
+    }
+
+    /** A node that is busy or does not lead refuses the write. */
+    private static void offerWrite(Scenario cluster, SimNode node) {
+        byte[] put = CommandCodec.encode(
+                new Proposal(cluster.stamp(node), new Command.Put(new byte[1], VALUE)));
+        node.offer(new Input.Propose(put, MixedReleases.OLD, new CapturedReply<>()));
+    }
+
+    private static void damage(SimNode node, SeededRandom random) {
+        double share = random.pick(List.of(0.2, 1.0));
+        for (String file : files(node, ".*[.](log|snap)|hardstate|commit")) {
+            if (random.withProbability(share)) {
+                node.note("loses " + file);
+                if (random.withProbability(0.5)) {
+                    node.files().vanish(file);
+                } else {
+                    node.files().cut(file, random.pick(List.of(0.0, 0.5, 0.999)));
+                }
+            }
+        }
+    }
+
+    @Case("S60")
+    @Test
+    void idleNodeNoticesWithinSeconds() {
+        Scenario cluster = new Scenario(SimPlan.withShortTail(1, 1));
+        fill(cluster, 150);
+        cluster.run(10 * SECOND);
+        files(cluster.leader(), ".*[.]snap").forEach(cluster.leader().files()::vanish);
+        cluster.run(4 * SECOND);
+        assertThat(files(cluster.leader(), "snapshots/.*[.]snap")).hasSize(1);
+        restartAll(cluster);
+    }
+
+    @Case("S60")
+    @Test
+    void followerThatNeedsLostEntriesGetsASnapshotFromTheSameLeader() {
+        Scenario cluster = new Scenario(SimPlan.withShortTail(1, 3));
+        SimNode leader = cluster.leader();
+        SimNode lagging = cluster.followers().get(0);
+        long term = cluster.highestTerm();
+        for (int round = 0; round < 2; round++) {
+            cluster.isolate(lagging);
+            fill(cluster, 50);
+            if (round == 0) {
+                leader.files().vanish(files(leader, "log/.*").get(0));
+            }
+            cluster.network().heal();
+            cluster.await(
+                    "it catches up", 5 * SECOND, () -> appliedIndex(lagging) == lastIndex(leader));
+        }
+        assertThat(cluster.highestTerm()).isEqualTo(term);
+        restartAll(cluster);
+    }
+
+    /** After a restart, a node has no entry in memory. */
+    @Case("S60")
+    @Test
+    void nodeThatCannotMakeItsLogGoodRebuilds() {
+        Scenario cluster = Scenario.of(3);
+        SimNode node = cluster.followers().get(0);
+        fill(cluster, 5);
+        cluster.isolate(node);
+        node.kill();
+        node.files().vanish("commit");
+        node.startIfDown();
+        cluster.run(SECOND);
+        files(node, "log/.*").forEach(file -> node.files().cut(file, 0));
+
+        cluster.await(
+                "it starts again", 10 * SECOND, () -> node.starts() == 3 && node.status() != null);
+        assertThat(status(node).state()).isEqualTo(MemberState.REBUILDING);
+        cluster.network().heal();
+        cluster.await(
+                "it votes again", 5 * SECOND, () -> status(node).state() == MemberState.MEMBER);
+        restartAll(cluster);
+    }
+
+    @Case("S60")
+    @Test
+    void repairWaitsForSpace() {
+        Scenario cluster = new Scenario(SimPlan.withShortTail(1, 1));
+        SimNode node = cluster.leader();
+        fill(cluster, 50);
+        files(node, "log/.*").forEach(node.files()::vanish);
+        node.files().setFree(0);
+        cluster.await("it is stuck", 5 * SECOND, () -> stage(node) == Stage.STUCK);
+        node.files().setFree(SimFiles.AMPLE_SPACE);
+        cluster.await("it has its files", 10 * SECOND, () -> stage(node) == Stage.NONE);
+        restartAll(cluster);
+    }
+
+    @Case("S60/directory")
+    @Test
+    void leaderWithoutItsIdentityWithdrawsUntilThatIsBack() {
+        Scenario cluster = Scenario.of(3);
+        SimNode node = cluster.leader();
+        fill(cluster, 3);
+        byte[] identity = node.files().image().get("identity");
+        node.files().vanish("identity");
+        cluster.await("it notices", 4 * SECOND, () -> stage(node) == Stage.DIRECTORY);
+        long operations = node.files().operations();
+        List<Message> sent = cluster.watch(message -> message.from().equals(replica(node)));
+        CapturedReply<Result> write = cluster.put(node, "k");
+        cluster.run(5 * SECOND);
+        fill(cluster, 3);
+
+        assertThat(write.refusal()).isEqualTo(Refusal.Reason.NO_LEADER);
+        assertThat(sent).isEmpty();
+        assertThat(node.files().operations()).isEqualTo(operations);
+
+        SortedMap<String, byte[]> whole = node.files().image();
+        whole.put("identity", identity);
+        node.files().replace(whole);
+        cluster.await(
+                "it catches up",
+                5 * SECOND,
+                () -> appliedIndex(node) == lastIndex(cluster.leader()));
+        restartAll(cluster);
+    }
+}
