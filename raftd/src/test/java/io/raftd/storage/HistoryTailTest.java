@@ -30,6 +30,15 @@ class HistoryTailTest {
     }
 
     @Test
+    void receivedTailDoesNotJoinUpWithTheOldHistory() throws IOException {
+        history.write(0, ByteBuffer.allocate(PART));
+        history.receive(1, 0, new byte[PART]);
+        history.markReceived(1);
+        var extent = history.rewind(1);
+        assertThat(extent.certain()).isEqualTo(extent.end());
+    }
+
+    @Test
     void receiverTakesNoMoreFromAnOlderLeader() {
         assertThat(history.receive(1, 0, new byte[7])).isTrue();
         assertThat(history.receive(1, TAIL_BYTES - 7, new byte[7])).isTrue();

@@ -285,7 +285,8 @@ public final class HistoryDirectory implements HistoryFiles {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
             deleteMarks(marked -> marked != index);
-            deleteFiles(start -> start >= end);
+            // Beside a received history, the node's old one would look like its start, with a hole.
+            deleteFiles(start -> start >= end || start < end - GAP);
             written = end;
             durable = end;
             List<Long> left = starts(files);
