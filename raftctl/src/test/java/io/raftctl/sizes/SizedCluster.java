@@ -4,10 +4,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.client.ClusterClient;
 import io.raftd.cluster.RelayNetwork;
-import io.raftd.cluster.Strace;
+import io.raftd.cluster.TestHost;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
@@ -32,7 +33,7 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
 
     enum Hardware {
         PLAIN,
-        /** Each read, write and fsync of a node takes 8 ms more. */
+        /** A node reads and writes 16 MB/s, and an fsync takes 10 ms more. */
         SLOW_DISK,
         /** Each connection of a peer or a client has 100 Mbit/s, and a round trip of 4 ms. */
         SLOW_LINK
@@ -56,6 +57,16 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
             network.set(id, RelayNetwork.CLIENTS, NARROW);
             network.set(RelayNetwork.CLIENTS, id, NARROW);
         }
+        if (hardware == Hardware.SLOW_DISK) {
+            slowDownDisks();
+        }
+    }
+
+    private void slowDownDisks() {
+        Path source = Launchers.ROOT.resolve("raftctl/src/test/resources/sizes/slow-disk.c");
+        String library = directory().resolve("slow-disk.so").toString();
+        TestHost.needs("cc", "-shared", "-fPIC", "-o", library, source.toString());
+        nodes().forEach(id -> get(id).setVariable("LD_PRELOAD", library));
     }
 
     /** Starts n1, n2 and n3, of which n1 leads. */
@@ -88,16 +99,17 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
                         Stream.concat(Stream.of(options), Stream.of("--advertise", advertised(id)))
                                 .toList());
         launch(id);
+        awaitStarted(id);
+    }
+
+    void awaitStarted(String id) {
         await().atMost(PATIENCE)
                 .until(() -> !get(id).process().out().isEmpty() || !get(id).isAlive());
     }
 
     /** Starts a node again, without waiting. */
     void launch(String id) {
-        get(id).launch(
-                        hardware == Hardware.SLOW_DISK
-                                ? Strace.from("pread64,pwrite64,fsync,fdatasync", "delay_exit=8000")
-                                : List.of());
+        get(id).launch();
         running.add(id);
     }
 

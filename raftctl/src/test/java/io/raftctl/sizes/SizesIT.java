@@ -3,7 +3,6 @@ package io.raftctl.sizes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.Launchers;
-import io.raftd.cluster.TestHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +39,7 @@ class SizesIT {
 
     @Test
     void aTenthOnASlowDisk() throws IOException {
-        TestHost.needsStrace();
+
         run(KEYS / 10, SizedCluster.Hardware.SLOW_DISK);
     }
 

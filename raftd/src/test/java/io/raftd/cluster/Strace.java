@@ -13,7 +13,7 @@ import java.util.List;
  * Uses strace to record the system calls of a test daemon, or to inject faults into them. A count
  * such as {@code when=3} applies separately to each thread and each system call.
  */
-public final class Strace {
+final class Strace {
     static final String FSYNCS = "fsync,fdatasync";
 
     private static final Duration BOUND = Duration.ofSeconds(20);
@@ -29,7 +29,7 @@ public final class Strace {
      * daemon exits. For speed, strace normally uses a seccomp filter to intercept only the given
      * calls. If the fault is a signal, strace runs without the filter and intercepts every call.
      */
-    public static List<String> from(String calls, String injection) {
+    static List<String> from(String calls, String injection) {
         List<String> command = new ArrayList<>(List.of("strace", "-D", "-f"));
         if (!injection.contains("signal")) {
             command.add("--seccomp-bpf");

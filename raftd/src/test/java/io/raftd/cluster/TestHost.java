@@ -20,7 +20,7 @@ public final class TestHost {
     private TestHost() {}
 
     /** Requires a working strace. */
-    public static void needsStrace() {
+    static void needsStrace() {
         needs("strace", "-o", "/dev/null", "true");
     }
 
