@@ -185,7 +185,10 @@ public final class ClusterLog {
                 return runs;
             }
             done = end;
-            progress.show(done - first, last - first, furthest.node + " is searching its log");
+            progress.show(
+                    done - first,
+                    last - first,
+                    furthest.node + " is searching its log: entry " + done + " of " + last);
         }
     }
 
