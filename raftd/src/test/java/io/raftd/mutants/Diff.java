@@ -2,17 +2,11 @@ package io.raftd.mutants;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
-/**
- * Parses and applies a unified diff of one file, for mutation testing. The original lines of each
- * hunk must occur exactly once in the file. Line numbers are ignored, so a diff still applies after
- * changes elsewhere in the file.
- */
+/** The unified diff of one file, for mutation testing. Its line numbers are ignored. */
 record Diff(String file, List<Hunk> hunks) {
     private static final String FROM = "--- a/";
-
-    /** Replaces {@code before} by {@code after}. */
-    private record Hunk(String header, String before, String after) {}
 
     /** Parses all diffs in a text, ignoring any lines before the first diff. */
     static List<Diff> parse(List<String> lines) {
@@ -50,42 +44,18 @@ record Diff(String file, List<Hunk> hunks) {
             if (!header.startsWith("@@ ")) {
                 throw new IllegalArgumentException(file + ": no hunk begins with: " + header);
             }
-            StringBuilder before = new StringBuilder();
-            StringBuilder after = new StringBuilder();
-            for (; i < lines.size() && !lines.get(i).startsWith("@@ "); i++) {
-                String line = lines.get(i).substring(1) + "\n";
-                switch (lines.get(i).charAt(0)) {
-                    case ' ' -> {
-                        before.append(line);
-                        after.append(line);
-                    }
-                    case '-' -> before.append(line);
-                    case '+' -> after.append(line);
-                    default ->
-                        throw new IllegalArgumentException(
-                                file + " " + header + ": not a line of a hunk: " + lines.get(i));
-                }
-            }
-            hunks.add(new Hunk(header, before.toString(), after.toString()));
+            List<String> own = lines.stream()
+                    .skip(i)
+                    .takeWhile(line -> !line.startsWith("@@ "))
+                    .toList();
+            hunks.add(Hunk.parse(header, own));
+            i += own.size();
         }
         return hunks;
     }
 
-    /** Returns the patched text. Throws IllegalArgumentException if a hunk does not apply. */
-    String apply(String text) {
-        String changed = "\n" + text;
-        for (Hunk hunk : hunks) {
-            String before = "\n" + hunk.before;
-            int at = changed.indexOf(before);
-            if (at < 0 || changed.indexOf(before, at + 1) >= 0) {
-                throw new IllegalArgumentException(
-                        "%s %s: its lines are not there, or more than once:%n%s"
-                                .formatted(file, hunk.header, hunk.before));
-            }
-            changed = changed.substring(0, at + 1)
-                    + hunk.after
-                    + changed.substring(at + before.length());
-        }
-        return changed.substring(1);
+    /** Changes the lines of the sources, which are by name, and returns the changed names. */
+    List<String> applyTo(Map<String, List<String>> sources) {
+        return hunks.stream().map(hunk -> hunk.applyTo(sources, file)).toList();
     }
 }

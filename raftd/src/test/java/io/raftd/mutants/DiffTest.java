@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,9 @@ class DiffTest {
         for (Mutant mutant : mutants) {
             try {
                 mutant.compileTo(directory.resolve(mutant.name()));
-                mutant.killers().forEach(TestProcess::selector);
+                mutant.killers()
+                        .forEach(killer ->
+                                TestWorker.selector(killer, DiffTest.class.getClassLoader()));
             } catch (IllegalArgumentException e) {
                 problems.add(mutant + ": " + e.getMessage());
             }
@@ -44,29 +48,39 @@ class DiffTest {
         });
     }
 
+    /** Applies the diff to the files A and B, in which a space stands for the end of a line. */
+    private static List<String> applied(String a, String b) {
+        Map<String, List<String>> sources = new TreeMap<>();
+        sources.put("x/A.java", new ArrayList<>(List.of(a.split(" "))));
+        sources.put("x/B.java", new ArrayList<>(List.of(b.split(" "))));
+        Diff.parse(DIFF).get(0).applyTo(sources);
+        return sources.values().stream()
+                .map(lines -> String.join(" ", lines).strip().replaceAll(" +", " "))
+                .toList();
+    }
+
     @Test
-    void hunkAppliesAtAnyLineNumber() {
-        Diff diff = Diff.parse(DIFF).get(0);
-        assertThat(diff.file()).isEqualTo("x/A.java");
-        assertThat(diff.apply("{\n    a();\n}\n")).isEqualTo("{\n    b();\n}\n");
-        assertThat(diff.apply("more\n{\n    a();\n}\nmore\n"))
-                .isEqualTo("more\n{\n    b();\n}\nmore\n");
+    void hunkFollowsItsLinesToAnyPlaceInThePackage() {
+        assertThat(applied("c(); a(); d();", "")).containsExactly("c(); b(); d();", "");
+        assertThat(applied("{ }", "c(); a();")).containsExactly("{ }", "c(); b();");
+    }
+
+    @Test
+    void contextAndThenTheNamedFileChooseBetweenMatches() {
+        assertThat(applied("a(); { a();", "")).containsExactly("a(); { b();", "");
+        assertThat(applied("{ a();", "{ a(); }")).containsExactly("{ a();", "{ b(); }");
+        assertThat(applied("a();", "a();")).containsExactly("b();", "a();");
     }
 
     @Test
     void errorNamesHunkThatDoesNotMatch() {
-        Diff diff = Diff.parse(DIFF).get(0);
-        for (String other :
-                List.of("", "{\n    a();  \n}\n", "{\n\n    a();\n}\n", "{\n    b();\n}\n")) {
-            assertThatThrownBy(() -> diff.apply(other))
-                    .hasMessageContaining("x/A.java @@ -1,3 +1,3 @@ class A {");
-        }
+        assertThatThrownBy(() -> applied("{ b(); }", ""))
+                .hasMessageContaining("x/A.java @@ -1,3 +1,3 @@ class A {");
     }
 
     @Test
     void rejectsHunkThatMatchesTwice() {
-        Diff diff = Diff.parse(DIFF).get(0);
-        assertThatThrownBy(() -> diff.apply("{\n    a();\n}\n{\n    a();\n}\n"))
+        assertThatThrownBy(() -> applied("{ a(); } { a(); }", ""))
                 .hasMessageContaining("more than once");
     }
 }

@@ -8,9 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.tools.JavaCompiler;
@@ -57,6 +62,65 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
         }
     }
 
+    /**
+     * Returns the mutants that the user has asked for. {@code -Dmutant=S01} selects by the start of
+     * the name. {@code -Dmutants.since=COMMIT} selects those that have changed since, or whose
+     * files have.
+     */
+    public static List<Mutant> selected() throws IOException, InterruptedException {
+        String prefix = System.getProperty("mutant", "");
+        String base = System.getProperty("mutants.since");
+        Set<String> changed = base == null ? null : changedSince(base);
+        return all().stream()
+                .filter(m -> m.name.startsWith(prefix) && (changed == null || m.touches(changed)))
+                .toList();
+    }
+
+    private static Set<String> changedSince(String commit)
+            throws IOException, InterruptedException {
+        Process git = new ProcessBuilder("git", "diff", "--name-only", commit, "--")
+                .directory(TOP.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (git.waitFor() != 0) {
+            throw new IllegalArgumentException("-Dmutants.since=" + commit + ": " + output);
+        }
+        return output.lines().collect(Collectors.toSet());
+    }
+
+    private boolean touches(Set<String> files) {
+        return files.stream().anyMatch(file -> file.endsWith("/" + name + ".diff"))
+                || changedSources().keySet().stream().anyMatch(files::contains);
+    }
+
+    /**
+     * Returns the new text of each file that this mutant changes, in the packages that it names.
+     */
+    private Map<String, String> changedSources() {
+        Map<String, List<String>> sources = new TreeMap<>();
+        diffs.forEach(diff -> sources.putAll(readPackage(diff.file())));
+        Set<String> changed = new HashSet<>();
+        diffs.forEach(diff -> changed.addAll(diff.applyTo(sources)));
+        return changed.stream()
+                .collect(Collectors.toMap(
+                        file -> file,
+                        file -> String.join("\n", Objects.requireNonNull(sources.get(file)))));
+    }
+
+    private static Map<String, List<String>> readPackage(String file) {
+        Map<String, List<String>> sources = new TreeMap<>();
+        try (Stream<Path> files = Files.list(TOP.resolve(file).resolveSibling(""))) {
+            for (Path each : files.filter(Files::isRegularFile).toList()) {
+                sources.put(
+                        TOP.relativize(each).toString(), new ArrayList<>(Files.readAllLines(each)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return sources;
+    }
+
     private static Mutant read(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
@@ -91,10 +155,9 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
     private void compile(Path classes) {
         try {
             List<JavaFileObject> sources = new ArrayList<>();
-            for (Diff diff : diffs) {
-                Path file = TOP.resolve(diff.file());
-                sources.add(new Source(file.toUri(), diff.apply(Files.readString(file))));
-            }
+            changedSources()
+                    .forEach((file, text) ->
+                            sources.add(new Source(TOP.resolve(file).toUri(), text)));
             FILES.setLocation(
                     StandardLocation.CLASS_OUTPUT,
                     List.of(Files.createDirectories(classes).toFile()));

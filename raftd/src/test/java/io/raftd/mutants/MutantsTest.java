@@ -12,16 +12,19 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * On request, they run even for a mutant that is already killed, so that the report can show
  * whether they would find the bug on their own.
  *
- * <p>{@code -Dmutant=S01} selects mutants by name prefix. Two properties set the simulation time in
+ * <p>{@link Mutant#selected} says how to run only some. Two properties set the simulation time in
  * seconds: {@code -Dmutants.budget} for a mutant that survived the first two stages, and
  * {@code -Dmutants.alone} for a mutant that is already killed.
  */
@@ -55,14 +58,19 @@ class MutantsTest {
     private static final int BUDGET = Integer.getInteger("mutants.budget", 300);
     private static final int ALONE = Integer.getInteger("mutants.alone", 0);
 
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+
+    private final BlockingQueue<TestProcess> workers = new LinkedBlockingQueue<>();
     private final List<Row> rows = new ArrayList<>();
 
-    private final ExecutorService cores =
-            Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-    private final Map<Mutant, Future<Row>> runs = new HashMap<>();
+    private final ExecutorService cores = Executors.newFixedThreadPool(CORES);
+    private final Map<Mutant, Future<Row>> runs = new LinkedHashMap<>();
 
-    /** The duration of each list of tests without a mutant, in seconds. */
-    private final Map<List<String>, Future<Double>> controls = new ConcurrentHashMap<>();
+    /** The duration of each test without a mutant, in seconds. */
+    private final Map<String, Double> passed = new ConcurrentHashMap<>();
+
+    /** The later stages that have passed without a mutant. */
+    private final Set<String> controlled = new HashSet<>();
 
     /**
      * A row of the report. {@code alone} is the result of the simulations, or null if they were
@@ -71,17 +79,34 @@ class MutantsTest {
     private record Row(
             Mutant mutant, Verdict killed, @Nullable Verdict alone) {}
 
-    static Stream<Mutant> mutants() {
-        String prefix = System.getProperty("mutant", "");
-        return Mutant.all().stream().filter(m -> m.name().startsWith(prefix));
+    Set<Mutant> mutants() {
+        return runs.keySet();
     }
 
+    /** The named tests first run together without a mutant, a share of the classes on each core. */
     @BeforeAll
-    void runAMutantOnEachCore() {
-        mutants().forEach(mutant -> runs.put(mutant, cores.submit(() -> run(mutant))));
+    @Timeout(value = 1, unit = HOURS)
+    void runAMutantOnEachCore() throws Exception {
+        for (int i = 0; i < CORES; i++) {
+            // Each run loads the code anew, and is too short for the optimizing compiler.
+            workers.add(new TestProcess(OUTPUT.resolve("worker-" + i), "-XX:TieredStopAtLevel=1"));
+        }
+        List<Mutant> mutants = Mutant.selected();
+        List<Future<Verdict>> controls = new ArrayList<>();
+        mutants.stream()
+                .flatMap(mutant -> mutant.killers().stream())
+                .distinct()
+                .collect(Collectors.groupingBy(
+                        test -> Math.floorMod(test.split("#", -1)[0].hashCode(), CORES)))
+                .forEach((share, tests) ->
+                        controls.add(cores.submit(() -> control("named-" + share, tests))));
+        for (Future<Verdict> control : controls) {
+            control.get();
+        }
+        mutants.forEach(mutant -> runs.put(mutant, cores.submit(() -> run(mutant))));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("mutants")
     void isKilled(Mutant mutant) throws Exception {
         Row row = requireNonNull(runs.get(mutant)).get();
@@ -95,6 +120,7 @@ class MutantsTest {
         mutant.compileTo(classes(mutant));
         Verdict killed = test("named", mutant, mutant.killers());
         if (killed.failed() == null) {
+            controlOnce("others", OTHERS);
             killed = killed.then(test("others", mutant, OTHERS));
         }
         int seconds = killed.failed() == null ? BUDGET : ALONE;
@@ -115,54 +141,61 @@ class MutantsTest {
      * duration without a mutant. A run that exceeds the limit counts as hung.
      */
     private Verdict test(String stage, Mutant mutant, List<String> tests) throws Exception {
-        double control = control(stage, mutant, tests);
-        return TestProcess.run(
+        double control = passed.entrySet().stream()
+                .filter(test -> tests.stream().anyMatch(test.getKey()::startsWith))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
+        return inWorker(
                 OUTPUT.resolve(mutant.name()).resolve(stage),
                 classes(mutant),
                 tests,
-                List.of(),
                 Duration.ofSeconds(30 + (long) (10 * control)));
     }
 
-    private Verdict searchSeeds(Mutant mutant, int seconds) throws Exception {
-        control("seeds", mutant, SEEDS);
-        long from = new SecureRandom().nextLong(1, Long.MAX_VALUE / 2);
-        return TestProcess.run(
-                OUTPUT.resolve(mutant.name()).resolve("seeds"),
-                classes(mutant),
-                SEEDS,
-                List.of("-Dhunt.from=" + from, "-Dhunt.seconds=" + seconds),
-                Duration.ofSeconds(seconds + 60L));
+    private Verdict inWorker(
+            Path directory, @Nullable Path classes, List<String> tests, Duration limit)
+            throws InterruptedException {
+        TestProcess worker = workers.take();
+        try {
+            return worker.run(directory, classes, tests, limit);
+        } finally {
+            workers.add(worker);
+        }
     }
 
-    /**
-     * Checks that a stage passes without a mutant, and returns the stage's duration in seconds. The
-     * result is cached.
-     */
-    private double control(String stage, Mutant mutant, List<String> tests) throws Exception {
-        FutureTask<Double> control = new FutureTask<>(() -> {
-            Verdict verdict = TestProcess.run(
-                    OUTPUT.resolve(mutant.name()).resolve(stage + "-control"),
-                    null,
-                    tests,
-                    List.of(),
-                    Duration.ofMinutes(30));
-            assertThat(verdict.failed())
-                    .as("no test may fail without a mutant: %s", verdict)
-                    .isNull();
-            return verdict.seconds();
-        });
-        Future<Double> earlier = controls.putIfAbsent(tests, control);
-        if (earlier != null) {
-            return earlier.get();
+    private Verdict searchSeeds(Mutant mutant, int seconds) throws Exception {
+        controlOnce("seeds", SEEDS);
+        long from = new SecureRandom().nextLong(1, Long.MAX_VALUE / 2);
+        Path directory = OUTPUT.resolve(mutant.name()).resolve("seeds");
+        try (TestProcess own =
+                new TestProcess(directory, "-Dhunt.from=" + from, "-Dhunt.seconds=" + seconds)) {
+            return own.run(directory, classes(mutant), SEEDS, Duration.ofSeconds(seconds + 60L));
         }
-        control.run();
-        return control.get();
+    }
+
+    private synchronized void controlOnce(String stage, List<String> tests)
+            throws InterruptedException {
+        if (!controlled.contains(stage)) {
+            control(stage, tests);
+            controlled.add(stage);
+        }
+    }
+
+    /** Checks that the tests pass without a mutant, and notes how long they take. */
+    private Verdict control(String name, List<String> tests) throws InterruptedException {
+        Verdict verdict =
+                inWorker(OUTPUT.resolve("control-" + name), null, tests, Duration.ofMinutes(30));
+        assertThat(verdict.failed())
+                .as("no test may fail without a mutant: %s", verdict.message())
+                .isNull();
+        passed.putAll(verdict.tests());
+        return verdict;
     }
 
     @AfterAll
     void report() throws IOException {
         cores.shutdownNow();
+        workers.forEach(TestProcess::close);
         double[] seconds = rows.stream()
                 .filter(r -> r.killed.failed() != null)
                 .mapToDouble(r -> r.killed.seconds())
