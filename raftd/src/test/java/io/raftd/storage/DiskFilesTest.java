@@ -38,6 +38,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -461,5 +462,23 @@ class DiskFilesTest {
     private Opened directory() throws IOException {
         return DataDirectory.open(
                 open(temp), "n1", TestDirectory.SMALL, TestRecords.ids(fsyncs.size()));
+    }
+
+    /** The log and the snapshots both create the archive, and delete a file if that fails. */
+    @Test
+    void twoThreadsCanCreateTheSameDirectory(@TempDir Path shared) throws Exception {
+        try (DiskFiles files = DiskFiles.open(shared, nanos -> {});
+                DataFiles other = files.forAnotherThread()) {
+            FutureTask<Integer> second = new FutureTask<>(() -> createDirectories(other));
+            new Thread(second).start();
+            assertThat(createDirectories(files)).isEqualTo(second.get());
+        }
+    }
+
+    private static int createDirectories(DataFiles files) throws IOException {
+        for (int i = 0; i < 1000; i++) {
+            files.createDirectory("d" + i);
+        }
+        return files.list("").size();
     }
 }

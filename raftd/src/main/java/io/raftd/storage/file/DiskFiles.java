@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -316,7 +317,14 @@ public final class DiskFiles implements DataFiles {
     public void createDirectory(String directory) throws IOException {
         if (!java.nio.file.Files.isDirectory(path(directory))) {
             taking(0, directory, () -> {
-                java.nio.file.Files.createDirectory(path(directory), OwnerOnly.DIRECTORY);
+                try {
+                    java.nio.file.Files.createDirectory(path(directory), OwnerOnly.DIRECTORY);
+                } catch (FileAlreadyExistsException exists) {
+                    // Another thread may have been faster.
+                    if (!java.nio.file.Files.isDirectory(path(directory))) {
+                        throw exists;
+                    }
+                }
             });
         }
     }
