@@ -25,10 +25,10 @@ public final class ArchiveDirectory implements Archive {
     /** How often a call starts over because a file has moved into the archive meanwhile. */
     private static final int ATTEMPTS = 3;
 
-    /** How many pages of the log one call of {@link #clockRuns} reads. */
-    private static final int SCAN_PAGES = 128;
+    /** How much one call of {@link #clockRuns} reads. A slow disk must manage that in time. */
+    private static final int SCAN_BYTES = 8 << 20;
 
-    private static final int SCAN_PAGE_BYTES = 256 << 10;
+    private static final int SCAN_PAGE_BYTES = 1 << 20;
 
     /** Limits the memory for a clock that is set all the time. Clients read the rest themselves. */
     private static final int MAX_RUNS = 1000;
@@ -145,8 +145,8 @@ public final class ArchiveDirectory implements Archive {
         runs.dropBefore(reach.firstIndex());
         nextToScan = Math.max(nextToScan, reach.firstIndex());
         return with((files, found) -> {
-            for (int page = 0; page < SCAN_PAGES && canScan(reach); page++) {
-                scanPage(files, found, reach.lastIndex());
+            for (long bytes = 0; bytes < SCAN_BYTES && canScan(reach); ) {
+                bytes += scanPage(files, found, reach.lastIndex());
             }
             return runs.toList();
         });
@@ -156,10 +156,13 @@ public final class ArchiveDirectory implements Archive {
         return nextToScan <= reach.lastIndex() && runs.toList().size() < MAX_RUNS;
     }
 
-    private void scanPage(DataFiles files, Inventory found, long lastIndex) throws IOException {
+    /** Returns how many bytes it has read. */
+    private long scanPage(DataFiles files, Inventory found, long lastIndex) throws IOException {
         try {
-            read(files, found, nextToScan, lastIndex, SCAN_PAGE_BYTES).forEach(runs::add);
+            List<Entry> page = read(files, found, nextToScan, lastIndex, SCAN_PAGE_BYTES);
+            page.forEach(runs::add);
             nextToScan = runs.lastIndex() + 1;
+            return page.stream().mapToLong(Entry::length).sum();
         } catch (StorageFailure e) {
             LogFile damaged = found.segment(nextToScan);
             if (e.kind() != StorageFailure.Kind.CORRUPT || !damaged.archived()) {
@@ -168,6 +171,7 @@ public final class ArchiveDirectory implements Archive {
             // Damage in the archive must not keep anybody from searching the entries after it.
             nextToScan = damaged.lastIndex() + 1;
             runs.dropBefore(nextToScan);
+            return 0;
         }
     }
 
