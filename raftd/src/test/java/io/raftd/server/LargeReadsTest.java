@@ -249,12 +249,16 @@ class LargeReadsTest {
         assertThat(List.of(whole.getChangesCount(), whole.getSkip())).containsExactly(10, 0);
         assertThat(whole.getThrough()).isEqualTo(before);
         read(read.formatted(revision, false, 0), ErrorCode.NOT_FOUND);
-        ChangePage first = read(read.formatted(revision, true, 0), ErrorCode.OK).getChanges();
-        ChangePage rest = read(read.formatted(revision, true, first.getSkip()), ErrorCode.OK)
-                .getChanges();
-        assertThat(List.of(first.getThrough(), rest.getThrough()))
-                .containsExactly(before, revision);
-        assertThat(first.getChangesCount() + rest.getChangesCount()).isEqualTo(180);
+        int changes = 0;
+        ChangePage page;
+        do {
+            page = read(read.formatted(revision, true, changes), ErrorCode.OK).getChanges();
+            assertThat(page.getChangesCount()).isBetween(1, 11);
+            changes += page.getChangesCount();
+            assertThat(page.getSkip()).isEqualTo(changes % 180);
+            assertThat(page.getThrough()).isEqualTo(changes < 180 ? before : revision);
+        } while (page.getFragment());
+        assertThat(changes).isEqualTo(180);
     }
 
     @Case("S55")

@@ -220,6 +220,7 @@ class RequestDispatcherTest {
                         "new_voters",
                         "disk_stalled_ms",
                         "lost_files",
+                        "disk_usage",
                         "repair_stuck",
                         "state_limited_by",
                         "autopilot",
