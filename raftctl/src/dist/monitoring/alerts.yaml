@@ -100,8 +100,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has lost files, and would not start again"
-          description: "next: do not stop it; run raftctl doctor"
+          summary: "{{ $labels.instance }} has lost files; do not stop it"
+          description: "next: raftctl doctor"
 
       - alert: RaftdFollowerStalled
         expr: raftd_alarm{code="stalled"} == 1

@@ -268,7 +268,10 @@ record ProblemAdvice(
             until = (usable.size() == 2 ? "a third" : "another") + " voter is up";
         }
         return List.of(Step.of("do not stop "
-                + Phrases.or(MemberLookup.voters(view, usable::contains)) + " until " + until));
+                + (usable.isEmpty()
+                        ? "any node"
+                        : Phrases.or(MemberLookup.voters(view, usable::contains)))
+                + " until " + until));
     }
 
     /** Returns the error of each address, followed by the advice. */

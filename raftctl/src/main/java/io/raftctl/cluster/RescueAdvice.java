@@ -5,6 +5,8 @@ import io.raftd.client.view.NodeView;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,9 +60,16 @@ record RescueAdvice(ClusterView view) {
         if (!isQuorumLost() || lostVoters().indexOf(id) != 0) {
             return List.of(BACKUP);
         }
-        return List.of(
-                BACKUP,
-                resume,
+        List<Step> steps = new ArrayList<>(List.of(BACKUP, resume));
+        if (view.voters().surplus(voter -> !voter.hasLostDirectory()) >= 0) {
+            // Such a cluster still acknowledges writes, which the first backup lacks.
+            steps.add(Step.of("remove that cause").thenRun("wait", "healthy"));
+            steps.add(Step.of("only if you cannot: stop all clients, and then:")
+                    .command("snapshot", "save", FILE, "--stale", "--overwrite")
+                    .otherwise());
+        }
+        Collections.addAll(
+                steps,
                 Step.deed(
                         Deed.STOP,
                         "stop all nodes",
@@ -77,5 +86,6 @@ record RescueAdvice(ClusterView view) {
                                 "--listen",
                                 node.address()),
                 Step.of("start " + id + ", and add the others with empty directories"));
+        return steps;
     }
 }

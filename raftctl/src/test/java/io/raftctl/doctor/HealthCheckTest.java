@@ -3,7 +3,9 @@ package io.raftctl.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
@@ -167,5 +169,25 @@ class HealthCheckTest {
                 .extracting(Answer::name)
                 .containsExactly("n1", "n2", "n3");
         assertThat(fixture.codes()).isEmpty();
+    }
+
+    @Test
+    void restoreOfAClusterThatStillTakesWritesComesAfterItsClientsHaveStopped() {
+        FactsFixture cluster = new FactsFixture();
+        for (String id : List.of("n1", "n2", "n3")) {
+            cluster.node(id, status -> status.addAlarms("FILES_LOST").setRepairStuck(true));
+        }
+        ClusterView view = cluster.facts().now();
+        assertThat(ClusterProblems.of(view).stream()
+                        .flatMap(problem -> Steps.labelled(problem.steps()).stream())
+                        .toList()
+                        .toString())
+                .containsSubsequence(
+                        "snapshot save",
+                        "remove that cause",
+                        "stop all clients",
+                        "--overwrite",
+                        "snapshot restore",
+                        "do not stop any node");
     }
 }

@@ -70,6 +70,10 @@ final class BackgroundWriter implements AutoCloseable {
 
     @Override
     public void close() {
+        stop();
+    }
+
+    void stop() {
         stop.set(true);
         loop.join();
     }

@@ -110,7 +110,7 @@ class LostFilesIT {
                 await().atMost(BOUND).until(() -> warnings(victims.get(0)) > warnings);
             }
             writer.awaitMore(stopAtOnce ? 1 : 50);
-            writer.close();
+            writer.stop();
             cluster.nodes().forEach(id -> cluster.get(id).signal("TERM"));
             cluster.nodes().forEach(id -> cluster.get(id).awaitEnd(0));
             cluster.launchAll();
@@ -192,7 +192,7 @@ class LostFilesIT {
         try (BackgroundWriter writer = new BackgroundWriter(cluster)) {
             fill();
             writer.awaitMore(50);
-            writer.close();
+            writer.stop();
             removeDirectories(cluster.nodes());
 
             assertThat(cluster.ctl("doctor")

@@ -27,6 +27,7 @@ final class MemoryBackup {
     private final SnapshotWaiters waiting = new SnapshotWaiters();
 
     private @Nullable Held held;
+    private boolean superseded;
     private int jobs;
     private long usedAt;
     private long turnAt;
@@ -41,7 +42,13 @@ final class MemoryBackup {
     }
 
     void take(Input.TakeSnapshot request, long now) {
+        superseded = false;
         waiting.add(request, now);
+    }
+
+    /** Leaves all reads to a stored snapshot, which may have the same index and other bytes. */
+    void supersede() {
+        superseded = true;
     }
 
     void turn(long now) {
@@ -93,7 +100,7 @@ final class MemoryBackup {
 
     /** Answers a request for a part of this backup. Returns false if it asks for anything else. */
     boolean read(Input.ReadSnapshot request) {
-        if (held == null) {
+        if (held == null || superseded) {
             return false;
         }
         SnapshotStore.Unstored bytes = held.bytes;

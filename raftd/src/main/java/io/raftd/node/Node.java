@@ -453,6 +453,7 @@ public final class Node {
             if (joined().repair.status().isBeyondRepair()) {
                 joined().memoryBackup.take(input, now);
             } else {
+                joined().memoryBackup.supersede();
                 joined().snapshots.take(input);
             }
         }

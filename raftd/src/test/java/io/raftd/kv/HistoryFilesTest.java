@@ -246,7 +246,7 @@ class HistoryFilesTest extends HistoryModel {
         byte[] snapshot = node.snapshot();
         write(400);
         damage(node.disk, node.files().get(1), Damage.FLIPPED);
-        assertThatThrownBy(node::snapshot).hasMessageContaining("a restart of this node rebuilds");
+        assertThatThrownBy(node::snapshot).hasMessageContaining("raftctl kv compact");
         assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
     }
 

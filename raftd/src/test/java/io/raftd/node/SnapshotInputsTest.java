@@ -274,6 +274,26 @@ class SnapshotInputsTest {
     }
 
     @Test
+    void backupComesFromMemoryOnlyWhileTheDirectoryIsLost() {
+        write(1000);
+        byte[] identity = files.bytes("identity");
+        files.remove("identity");
+        node.checkFilesBeforeStop();
+        settle();
+        Snapshot fromMemory = taken();
+        assertThat(stored()).isEmpty();
+
+        files.put("identity", identity);
+        node.checkFilesBeforeStop();
+        settle();
+        Snapshot fromDisk = taken();
+        Answers<SnapshotPart> part = read(fromDisk, 0, 100);
+        settle();
+        assertThat(fromDisk.index()).isEqualTo(fromMemory.index());
+        assertThat(part.value().snapshot()).isSameAs(fromDisk);
+    }
+
+    @Test
     void readsSnapshotInChunks() throws IOException {
         write(100_000);
         Snapshot taken = taken();

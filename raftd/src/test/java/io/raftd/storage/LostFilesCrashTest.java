@@ -117,13 +117,18 @@ class LostFilesCrashTest {
 
     private static void crashAtEachWrite(CrashableFiles files, List<Entry> log, Start least) {
         Random random = new Random(1);
-        files.watch((operation, file) -> assertThat(List.of(
-                        files.killed(),
-                        files.powerLost(),
-                        files.powerLost(random),
-                        files.powerLostAfter(0)))
-                .as("a crash after %s of %s", operation, file)
-                .allSatisfy(left -> assertThat(start(left, log)).isGreaterThanOrEqualTo(least)));
+        files.watch((operation, file) -> {
+            assertThat(List.of(
+                            files.killed(),
+                            files.powerLost(),
+                            files.powerLost(random),
+                            files.powerLostAfter(0)))
+                    .as("a crash after %s of %s", operation, file)
+                    .allSatisfy(left -> assertThat(start(left, log)).isGreaterThanOrEqualTo(least));
+            if (operation.equals("rename") && file.startsWith("log/")) {
+                assertThat(start(files.powerLostAfter(0), log)).isNotEqualTo(Start.SHORTER);
+            }
+        });
     }
 
     @Case("S60/crash")

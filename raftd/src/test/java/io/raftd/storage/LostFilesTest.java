@@ -13,6 +13,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import java.io.IOException;
@@ -147,6 +148,30 @@ class LostFilesTest {
         assertThat(storage.checkFiles()).isEqualTo(FileCheck.INTACT);
         storage.idle();
         assertThat(root.resolve("commit")).exists();
+    }
+
+    @Test
+    void deletedSnapshotLeavesItsSpaceToTheNewOne() throws IOException {
+        Entry last = TestRecords.last(log);
+        Path file = root.toRealPath().resolve(SnapshotHeader.file(last.index(), last.term()));
+        storage.snapshots().write(PeerSnapshot.point(last), BlobMachine.after(last));
+        List<Path> descriptors = new ArrayList<>();
+        for (String number : DirectoryLayout.names(Path.of("/proc/self/fd"))) {
+            Path descriptor = Path.of("/proc/self/fd", number);
+            if (descriptor.toFile().getCanonicalFile().equals(file.toFile())) {
+                descriptors.add(descriptor);
+            }
+        }
+        Object inode = Files.getAttribute(file, "unix:ino");
+        Files.move(file, temp.resolve("elsewhere"));
+        assertThat(storage.checkFiles().lostSnapshot()).isNotNull();
+
+        storage.snapshots().write(PeerSnapshot.point(last), out -> {
+            Path old = descriptors.get(0);
+            assertThat(Files.exists(old) ? Files.getAttribute(old, "unix:ino") : null)
+                    .isNotEqualTo(inode);
+        });
+        assertThat(file).exists();
     }
 
     @Test

@@ -140,7 +140,9 @@ public final class HistorySnapshot implements AutoCloseable {
             }
         } catch (UnreadableChange e) {
             throw new IOException(
-                    e.getMessage() + "; a restart of this node rebuilds the history", e);
+                    e.getMessage() + "; to drop that part of the history, run"
+                            + " 'raftctl kv compact REVISION' with the current revision",
+                    e);
         }
     }
 

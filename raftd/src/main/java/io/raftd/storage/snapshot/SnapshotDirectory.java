@@ -176,6 +176,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
         try {
             room.snapshotReached(0);
+            if (last != null && last.equals(damaged)) {
+                // A deleted file keeps its space while it is open.
+                files.release(file(last));
+            }
             files.create(temporary);
             SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
             state.writeTo(out);
