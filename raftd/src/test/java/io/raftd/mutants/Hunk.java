@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One change of a {@link Diff}. It is found by the lines that it removes, whatever their
@@ -51,7 +53,7 @@ record Hunk(
 
     /**
      * Changes the lines of one of the sources, and returns its name. Of equally good matches, one
-     * in the {@code named} file wins.
+     * in the {@code named} file wins, and then one with the same indentation.
      *
      * @throws IllegalArgumentException unless one match is the best
      */
@@ -70,9 +72,8 @@ record Hunk(
                 .forEach(places::add));
         int best = places.stream().mapToInt(Place::context).max().orElse(0);
         places.removeIf(place -> place.context < best);
-        if (places.stream().anyMatch(place -> place.file.equals(named))) {
-            places.removeIf(place -> !place.file.equals(named));
-        }
+        prefer(places, place -> place.file.equals(named));
+        prefer(places, place -> isVerbatim(requireNonNull(sources.get(place.file)), place.line));
         if (places.size() != 1) {
             throw new IllegalArgumentException(named + " " + header + ": its lines are "
                     + (places.isEmpty()
@@ -85,6 +86,23 @@ record Hunk(
         lines.clear();
         lines.addAll(added);
         return place.file;
+    }
+
+    private static void prefer(List<Place> places, Predicate<Place> better) {
+        if (places.stream().anyMatch(better)) {
+            places.removeIf(better.negate());
+        }
+    }
+
+    private boolean isVerbatim(List<String> lines, int at) {
+        List<String> all =
+                Stream.of(before, removed, after).flatMap(List::stream).toList();
+        return at >= before.size()
+                && lines.stream()
+                        .skip(at - before.size())
+                        .limit(all.size())
+                        .toList()
+                        .equals(all);
     }
 
     /** Counts the wanted lines that stand where they should, from a position on. */
