@@ -149,6 +149,20 @@ class LostFilesIT {
         }
     }
 
+    @Tag("gate")
+    @Test
+    void historyWhoseFilesAreGoneCanBeCompacted() throws IOException {
+        fill();
+        for (String id : cluster.nodes()) {
+            Files.move(
+                    cluster.get(id).data().resolve("history"),
+                    cluster.directory().resolve("history-" + id));
+        }
+        String revision = cluster.look("kv", "put", "k", "v").get("revision").getAsString();
+        assertThat(cluster.succeed("kv", "compact", revision, "--yes").out())
+                .contains("begins at revision " + revision);
+    }
+
     private void removeDirectories(List<String> ids) throws IOException {
         for (String id : ids) {
             LiveCluster.delete(

@@ -126,7 +126,8 @@ class LostFilesCrashTest {
                     .as("a crash after %s of %s", operation, file)
                     .allSatisfy(left -> assertThat(start(left, log)).isGreaterThanOrEqualTo(least));
             if (operation.equals("rename") && file.startsWith("log/")) {
-                assertThat(start(files.powerLostAfter(0), log)).isNotEqualTo(Start.SHORTER);
+                assertThat(start(files.powerLostAfter(0), log))
+                        .isEqualTo(start(files.killed(), log));
             }
         });
     }

@@ -72,7 +72,11 @@ public final class HistoryPage extends PageAnswer {
     ClientResponse fill(Quota quota) {
         reader.touch();
         StoreReader now = store.reader();
-        if (revision < now.oldestRevision()) {
+        if (revision < now.oldestRevision() && read.getFrom() == 0 && taken == 0) {
+            // The oldest revision moves on when this very read finds a file missing.
+            revision = now.oldestRevision();
+            index = 0;
+        } else if (revision < now.oldestRevision()) {
             return compacted(now.oldestRevision());
         }
         ChangeCursor cursor = now.changes(revision, index);
