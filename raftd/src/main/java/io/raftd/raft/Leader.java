@@ -6,11 +6,9 @@ import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
-import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Event.StepDownReason;
 import io.raftd.raft.model.Fetch;
-import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
@@ -22,12 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader role. It replicates entries, advances the commit index, changes the membership and
- * transfers leadership. An instance lives from the election until the leader steps down.
+ * The leader role. It replicates entries, advances the commit index and changes the membership. An
+ * instance lives from the election until the leader steps down.
  *
  * <p>A round is a numbered heartbeat sent to all peers. The replies confirm leadership for
  * linearizable reads. Section numbers refer to the Raft dissertation.
@@ -37,7 +34,7 @@ final class Leader implements Role {
     private final Map<ReplicaId, Progress> peers = new TreeMap<>();
     private final LeaderReads reads;
     private final SnapshotTransfers transfers;
-    private final Succession succession;
+    private final LeadershipTransfer handover;
     private final long electedAt;
     private final long clusterTimeAtStart;
 
@@ -53,21 +50,11 @@ final class Leader implements Role {
      */
     private @Nullable Long noticeAt;
 
-    private @Nullable Handover handover;
-
-    /** Whether the transfer target was sent a TimeoutNow since the last heartbeat. */
-    private boolean timeoutNowSent;
-
-    private boolean timeoutNowEverSent;
-
-    /** A leadership transfer in progress. It is aborted at {@code deadline}, in ns. */
-    private record Handover(ReplicaId target, long deadline, HandoverCause cause) {}
-
     Leader(Raft raft, long clusterTimeMs) {
         this.raft = raft;
         this.reads = new LeaderReads(raft, this);
         this.transfers = new SnapshotTransfers(raft, this, peers);
-        this.succession = new Succession(raft, this, peers);
+        this.handover = new LeadershipTransfer(raft, this, reads, peers);
         this.electedAt = raft.now();
         this.clusterTimeAtStart = clusterTimeMs;
         this.firstOwnIndex = raft.log().lastIndex() + 1;
@@ -108,9 +95,7 @@ final class Leader implements Role {
         }
         peers.keySet().retainAll(others);
         reads.membersChanged();
-        if (handover != null && !raft.configuration().isVoter(handover.target)) {
-            abortHandover(handover);
-        }
+        handover.membersChanged();
     }
 
     @Override
@@ -157,7 +142,7 @@ final class Leader implements Role {
                 .toList();
     }
 
-    private boolean isActive(ReplicaId replica) {
+    boolean isActive(ReplicaId replica) {
         Progress p = peers.get(replica);
         return p != null && isActive(p);
     }
@@ -169,9 +154,7 @@ final class Leader implements Role {
     /** Fires the timers that are due: transfer timeout, heartbeat and commit announcement. */
     void tick() {
         long now = raft.now();
-        if (handover != null && now - handover.deadline >= 0) {
-            abortHandover(handover);
-        }
+        handover.abortIfOverdue();
         if (now - heartbeatAt >= 0) {
             heartbeatAt = now + raft.settings().heartbeat();
             if (reads.wantRoundEachHeartbeat()) {
@@ -180,12 +163,7 @@ final class Leader implements Role {
                 peers.forEach(this::sendEmpty);
             }
             peers.forEach(transfers::tick);
-            timeoutNowSent = false;
-            ReplicaId better = handover == null ? betterLeader() : null;
-            if (better != null) {
-                handOverTo(better, HandoverCause.OTHER);
-            }
-            yieldToPriority();
+            handover.heartbeat();
         }
         if (noticeAt != null && now - noticeAt >= 0) {
             peers.forEach((peer, p) -> {
@@ -197,16 +175,6 @@ final class Leader implements Role {
         }
     }
 
-    private void yieldToPriority() {
-        succession.check();
-        ReplicaId preferred = succession.preferred();
-        boolean settled = hasCommittedMembers() && !raft.configuration().isJoint();
-        if (preferred != null && settled && handover == null) {
-            succession.tries(preferred);
-            handOverTo(preferred, HandoverCause.PRIORITY);
-        }
-    }
-
     /** Notes that a peer's process has exited. */
     void gone(ReplicaId peer) {
         Progress p = peers.get(peer);
@@ -215,27 +183,10 @@ final class Leader implements Role {
         }
     }
 
-    /** Returns a successor if the local disk is stalled or full, or null to stay leader. */
-    private @Nullable ReplicaId betterLeader() {
-        if (isDiskStalled()) {
-            return bestSuccessor();
-        }
-        DiskSpace space = raft.diskSpace();
-        return space.isFull(raft.self()) && space.isQuorumWithRoom()
-                ? bestSuccessor(peer -> space.hasRoom(peer) && hasWholeLog(peer))
-                : null;
-    }
-
-    /** Returns whether the local disk has stalled and the active peers alone form a quorum. */
-    private boolean isDiskStalled() {
-        return raft.outbox().diskLag(raft.now()) > raft.settings().electionTimeout()
-                && Majority.reached(raft.configuration(), this::isActive);
-    }
-
     @Override
     public long nextTick() {
         long next = noticeAt != null && noticeAt - heartbeatAt < 0 ? noticeAt : heartbeatAt;
-        return handover != null && handover.deadline - next < 0 ? handover.deadline : next;
+        return handover.nextTick(next);
     }
 
     /**
@@ -243,7 +194,7 @@ final class Leader implements Role {
      * for waiting reads, sends entries, and advances any membership change or leadership transfer.
      */
     void flush() {
-        if (raft.configuration().isJoint() && hasCommittedMembers() && handover == null) {
+        if (raft.configuration().isJoint() && hasCommittedMembers() && !handover.isActive()) {
             reconfigure(raft.configuration().left());
         }
         if (reads.wantRound()) {
@@ -253,7 +204,7 @@ final class Leader implements Role {
             peers.forEach(this::stream);
         }
         peers.values().forEach(this::measure);
-        handOver();
+        handover.advance();
         if (!raft.configuration().isVoter(raft.self()) && hasCommittedMembers()) {
             leave();
         }
@@ -280,9 +231,9 @@ final class Leader implements Role {
      */
     private void leave() {
         peers.forEach(this::sendEmpty);
-        ReplicaId successor = bestSuccessor();
+        ReplicaId successor = handover.bestSuccessor();
         if (successor != null) {
-            sendTimeoutNow(successor);
+            handover.sendTimeoutNow(successor);
         }
         raft.recorder().steppedDown(StepDownReason.REMOVED, successor);
         raft.follow(null, "no longer a voter");
@@ -504,7 +455,7 @@ final class Leader implements Role {
         if (next.voters().isEmpty()) {
             throw new IllegalArgumentException("a configuration without voters");
         }
-        if (isHandingOver()) {
+        if (handover.isActive()) {
             return ChangeOutcome.HANDING_OVER;
         }
         if (!hasCommittedOwn()) {
@@ -545,80 +496,7 @@ final class Leader implements Role {
         return views;
     }
 
-    boolean isHandingOver() {
-        return handover != null;
-    }
-
-    void handOverTo(ReplicaId target, HandoverCause cause) {
-        raft.outbox()
-                .event(new Event.HandoverBegun(
-                        raft.term(),
-                        target,
-                        isDiskStalled(),
-                        raft.diskSpace().isFull(raft.self()),
-                        cause));
-        handover = new Handover(target, raft.now() + raft.settings().electionTimeout(), cause);
-        timeoutNowSent = false;
-        timeoutNowEverSent = false;
-    }
-
-    private void abortHandover(Handover failed) {
-        handover = null;
-        raft.outbox().event(new Event.HandoverFailed(raft.term(), failed.target));
-    }
-
-    /** Returns whether a transfer is in progress and its target has been asked to campaign. */
-    boolean hasSentTimeoutNow() {
-        return handover != null && timeoutNowEverSent;
-    }
-
-    /**
-     * Sends TimeoutNow once the transfer target has the whole log (3.10). The message may be lost,
-     * so it is repeated with each heartbeat.
-     */
-    private void handOver() {
-        if (handover != null && !timeoutNowSent && hasWholeLog(handover.target)) {
-            sendTimeoutNow(handover.target);
-            timeoutNowSent = true;
-            timeoutNowEverSent = true;
-        }
-    }
-
-    private boolean hasWholeLog(ReplicaId peer) {
-        Progress p = peers.get(peer);
-        return p != null && p.match() == raft.log().lastIndex();
-    }
-
-    private void sendTimeoutNow(ReplicaId successor) {
-        reads.forgoLease();
-        HandoverCause cause = handover == null ? HandoverCause.OTHER : handover.cause;
-        raft.outbox().send(new Message.TimeoutNow(raft.self(), successor, raft.term(), cause));
-    }
-
-    /**
-     * Returns the responsive voter with the highest priority among those that keep up, or else with
-     * the highest match index, or null if there is none. A voter does not qualify if it is being
-     * removed, or if it is rebuilding a lost log.
-     */
-    @Nullable
-    ReplicaId bestSuccessor() {
-        return bestSuccessor(peer -> true);
-    }
-
-    private @Nullable ReplicaId bestSuccessor(Predicate<ReplicaId> fit) {
-        ReplicaId best = null;
-        long furthest = -1;
-        for (Map.Entry<ReplicaId, Progress> e : peers.entrySet()) {
-            Progress p = e.getValue();
-            if (isActive(p)
-                    && !p.isRebuilding()
-                    && raft.configuration().isLastingVoter(e.getKey())
-                    && fit.test(e.getKey())
-                    && p.match() > furthest) {
-                best = e.getKey();
-                furthest = p.match();
-            }
-        }
-        return best == null ? null : succession.orHigher(best, fit);
+    LeadershipTransfer handover() {
+        return handover;
     }
 }

@@ -155,7 +155,7 @@ public final class Raft {
 
     /** Returns whether this replica is the leader and is not transferring leadership. */
     public boolean canPropose() {
-        return role instanceof Leader l && !l.isHandingOver();
+        return role instanceof Leader l && !l.handover().isActive();
     }
 
     /** Appends commands and returns the index of the first. Requires {@link #canPropose}. */
@@ -211,20 +211,21 @@ public final class Raft {
         if (!(role instanceof Leader l)) {
             return TransferOutcome.NOT_LEADER;
         }
-        if (l.isHandingOver()) {
+        if (l.handover().isActive()) {
             return TransferOutcome.IN_PROGRESS;
         }
         if (self.equals(target)) {
             return TransferOutcome.ALREADY_LEADER;
         }
-        ReplicaId successor = target == null ? l.bestSuccessor() : target;
+        ReplicaId successor = target == null ? l.handover().bestSuccessor() : target;
         if (successor == null) {
             return TransferOutcome.NO_SUCCESSOR;
         }
         if (!configuration().isLastingVoter(successor)) {
             return TransferOutcome.NOT_A_VOTER;
         }
-        l.handOverTo(successor, target == null ? HandoverCause.OTHER : HandoverCause.REQUESTED);
+        l.handover()
+                .begin(successor, target == null ? HandoverCause.OTHER : HandoverCause.REQUESTED);
         return TransferOutcome.STARTED;
     }
 
@@ -593,8 +594,9 @@ public final class Raft {
     /** Becomes a follower in a higher term, with no leader and no vote yet. */
     void adopt(long newTerm, ReplicaId of, String reason) {
         if (role instanceof Leader l) {
-            StepDownReason why =
-                    l.hasSentTimeoutNow() ? StepDownReason.HANDED_OVER : StepDownReason.NEWER_TERM;
+            StepDownReason why = l.handover().hasSentTimeoutNow()
+                    ? StepDownReason.HANDED_OVER
+                    : StepDownReason.NEWER_TERM;
             recorder.steppedDown(why, of);
         }
         setTerm(newTerm, null);

@@ -1,0 +1,171 @@
+package io.raftd.raft;
+
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.HandoverCause;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands a leader's role to another voter (3.10 of the Raft dissertation): on request, for a higher
+ * priority, or because the leader's disk is stalled or full.
+ */
+final class LeadershipTransfer {
+    private final Raft raft;
+    private final Leader leader;
+    private final LeaderReads reads;
+    private final Map<ReplicaId, Progress> peers;
+    private final Succession succession;
+    private @Nullable Attempt attempt;
+
+    /** Whether the target was sent a TimeoutNow since the last heartbeat. */
+    private boolean timeoutNowSent;
+
+    private boolean timeoutNowEverSent;
+
+    /** A transfer in progress. It is aborted at {@code deadline}, in ns. */
+    private record Attempt(ReplicaId target, long deadline, HandoverCause cause) {}
+
+    LeadershipTransfer(
+            Raft raft, Leader leader, LeaderReads reads, Map<ReplicaId, Progress> peers) {
+        this.raft = raft;
+        this.leader = leader;
+        this.reads = reads;
+        this.peers = peers;
+        this.succession = new Succession(raft, leader, peers);
+    }
+
+    /** Aborts a transfer whose target is no longer a voter. */
+    void membersChanged() {
+        if (attempt != null && !raft.configuration().isVoter(attempt.target)) {
+            abort(attempt);
+        }
+    }
+
+    void abortIfOverdue() {
+        if (attempt != null && raft.now() - attempt.deadline >= 0) {
+            abort(attempt);
+        }
+    }
+
+    /** Returns the deadline of the transfer, or {@code other} if that comes first. */
+    long nextTick(long other) {
+        return attempt != null && attempt.deadline - other < 0 ? attempt.deadline : other;
+    }
+
+    /** Allows another TimeoutNow, and begins a transfer if another voter should lead. */
+    void heartbeat() {
+        timeoutNowSent = false;
+        ReplicaId better = attempt == null ? betterLeader() : null;
+        if (better != null) {
+            begin(better, HandoverCause.OTHER);
+        }
+        yieldToPriority();
+    }
+
+    private void yieldToPriority() {
+        succession.check();
+        ReplicaId preferred = succession.preferred();
+        boolean settled = leader.hasCommittedMembers() && !raft.configuration().isJoint();
+        if (preferred != null && settled && attempt == null) {
+            succession.tries(preferred);
+            begin(preferred, HandoverCause.PRIORITY);
+        }
+    }
+
+    /** Returns a successor if the local disk is stalled or full, or null to stay leader. */
+    private @Nullable ReplicaId betterLeader() {
+        if (isDiskStalled()) {
+            return bestSuccessor();
+        }
+        DiskSpace space = raft.diskSpace();
+        return space.isFull(raft.self()) && space.isQuorumWithRoom()
+                ? bestSuccessor(peer -> space.hasRoom(peer) && hasWholeLog(peer))
+                : null;
+    }
+
+    /** Returns whether the local disk has stalled and the active peers alone form a quorum. */
+    private boolean isDiskStalled() {
+        return raft.outbox().diskLag(raft.now()) > raft.settings().electionTimeout()
+                && Majority.reached(raft.configuration(), leader::isActive);
+    }
+
+    boolean isActive() {
+        return attempt != null;
+    }
+
+    void begin(ReplicaId target, HandoverCause cause) {
+        raft.outbox()
+                .event(new Event.HandoverBegun(
+                        raft.term(),
+                        target,
+                        isDiskStalled(),
+                        raft.diskSpace().isFull(raft.self()),
+                        cause));
+        attempt = new Attempt(target, raft.now() + raft.settings().electionTimeout(), cause);
+        timeoutNowSent = false;
+        timeoutNowEverSent = false;
+    }
+
+    private void abort(Attempt failed) {
+        attempt = null;
+        raft.outbox().event(new Event.HandoverFailed(raft.term(), failed.target));
+    }
+
+    /** Returns whether a transfer is in progress and its target has been asked to campaign. */
+    boolean hasSentTimeoutNow() {
+        return attempt != null && timeoutNowEverSent;
+    }
+
+    /**
+     * Sends TimeoutNow once the transfer target has the whole log (3.10). The message may be lost,
+     * so it is repeated with each heartbeat.
+     */
+    void advance() {
+        if (attempt != null && !timeoutNowSent && hasWholeLog(attempt.target)) {
+            sendTimeoutNow(attempt.target);
+            timeoutNowSent = true;
+            timeoutNowEverSent = true;
+        }
+    }
+
+    private boolean hasWholeLog(ReplicaId peer) {
+        Progress p = peers.get(peer);
+        return p != null && p.match() == raft.log().lastIndex();
+    }
+
+    void sendTimeoutNow(ReplicaId successor) {
+        reads.forgoLease();
+        HandoverCause cause = attempt == null ? HandoverCause.OTHER : attempt.cause;
+        raft.outbox().send(new Message.TimeoutNow(raft.self(), successor, raft.term(), cause));
+    }
+
+    /**
+     * Returns the responsive voter with the highest priority among those that keep up, or else with
+     * the highest match index, or null if there is none. A voter does not qualify if it is being
+     * removed, or if it is rebuilding a lost log.
+     */
+    @Nullable
+    ReplicaId bestSuccessor() {
+        return bestSuccessor(peer -> true);
+    }
+
+    private @Nullable ReplicaId bestSuccessor(Predicate<ReplicaId> fit) {
+        ReplicaId best = null;
+        long furthest = -1;
+        for (Map.Entry<ReplicaId, Progress> e : peers.entrySet()) {
+            Progress p = e.getValue();
+            if (leader.isActive(p)
+                    && !p.isRebuilding()
+                    && raft.configuration().isLastingVoter(e.getKey())
+                    && fit.test(e.getKey())
+                    && p.match() > furthest) {
+                best = e.getKey();
+                furthest = p.match();
+            }
+        }
+        return best == null ? null : succession.orHigher(best, fit);
+    }
+}
