@@ -25,6 +25,9 @@ final class LeadershipTransfer {
 
     private boolean timeoutNowEverSent;
 
+    /** The last heartbeat at which no successor had stored more than the leader, in ns. */
+    private long levelAt;
+
     /** A transfer in progress. It is aborted at {@code deadline}, in ns. */
     private record Attempt(ReplicaId target, long deadline, HandoverCause cause) {}
 
@@ -34,6 +37,7 @@ final class LeadershipTransfer {
         this.leader = leader;
         this.reads = reads;
         this.peers = peers;
+        this.levelAt = raft.now();
         this.succession = new Succession(raft, leader, peers);
     }
 
@@ -58,6 +62,9 @@ final class LeadershipTransfer {
     /** Allows another TimeoutNow, and begins a transfer if another voter should lead. */
     void heartbeat() {
         timeoutNowSent = false;
+        if (bestSuccessor(this::isAhead) == null) {
+            levelAt = raft.now();
+        }
         ReplicaId better = attempt == null ? betterLeader() : null;
         if (better != null) {
             begin(better, HandoverCause.OTHER);
@@ -75,10 +82,13 @@ final class LeadershipTransfer {
         }
     }
 
-    /** Returns a successor if the local disk is stalled or full, or null to stay leader. */
+    /**
+     * Returns a successor if the local disk is stalled or full, or null to stay leader. Disks that
+     * stall together, as on shared storage, are no reason for an election.
+     */
     private @Nullable ReplicaId betterLeader() {
-        if (isDiskStalled()) {
-            return bestSuccessor();
+        if (isDiskStalled() && raft.now() - levelAt > raft.settings().electionTimeout()) {
+            return bestSuccessor(this::isAhead);
         }
         DiskSpace space = raft.diskSpace();
         return space.isFull(raft.self()) && space.isQuorumWithRoom()
@@ -129,6 +139,11 @@ final class LeadershipTransfer {
             timeoutNowSent = true;
             timeoutNowEverSent = true;
         }
+    }
+
+    private boolean isAhead(ReplicaId peer) {
+        Progress p = peers.get(peer);
+        return p != null && p.match() > raft.log().durable();
     }
 
     private boolean hasWholeLog(ReplicaId peer) {

@@ -8,6 +8,7 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.VoteReason;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -92,6 +93,21 @@ class LeaderDiskTest {
         cluster.at("n1").disk.stalled = false;
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").durableIndex()).isEqualTo(index);
+    }
+
+    @Test
+    void leaderStaysIfAllDisksStallTogether() {
+        TestCluster cluster = led(3);
+        List.of("n1", "n2", "n3").forEach(id -> cluster.at(id).disk.stalled = true);
+        long index = cluster.propose("n1", "x");
+        cluster.elapse(3 * ET);
+        for (String id : List.of("n3", "n2", "n1")) {
+            assertThat(cluster.raft("n1").canPropose()).isTrue();
+            cluster.at(id).disk.stalled = false;
+            cluster.elapse(2 * TestCluster.HEARTBEAT);
+        }
+        assertThat(cluster.leader()).isEqualTo("n1");
+        assertThat(cluster.raft("n1").commit()).isEqualTo(index);
     }
 
     @Test
