@@ -26,10 +26,14 @@ public final class AtomicFile implements Closeable {
     /** Turns an I/O error into the caller's kind of exception. */
     public interface Errors extends Function<IOException, RuntimeException> {}
 
+    /** The bytes between two fsyncs. One large fsync would stall a node on the same disk. */
+    private static final int STEP = 8 << 20;
+
     private final Errors failure;
     private final Path target;
     private final Path temporary;
     private final FileChannel channel;
+    private long unsynced;
 
     private AtomicFile(Path target, Path temporary, Errors failure) throws IOException {
         this.failure = failure;
@@ -102,7 +106,11 @@ public final class AtomicFile implements Closeable {
         try {
             ByteBuffer from = ByteBuffer.wrap(bytes);
             while (from.hasRemaining()) {
-                channel.write(from);
+                unsynced += channel.write(from);
+            }
+            if (unsynced >= STEP) {
+                channel.force(false);
+                unsynced = 0;
             }
         } catch (IOException e) {
             throw failure.apply(e);
