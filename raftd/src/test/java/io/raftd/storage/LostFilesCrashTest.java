@@ -9,6 +9,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -110,9 +111,25 @@ class LostFilesCrashTest {
                 snapshot(directory, log.get(log.size() - 3));
             }
 
+            assertThat(start(files.powerLost(), log)).isEqualTo(Start.COMPLETE);
+            crashAtEachWrite(files, log, Start.COMPLETE);
             assertThat(storage.checkFiles()).isEqualTo(FileCheck.INTACT);
             assertThat(start(files.powerLost(), log)).isEqualTo(Start.COMPLETE);
         }
+    }
+
+    @Case("S60/crash")
+    @Test
+    void gapIsDamageUnlessTheSnapshotCoversAllOfIt() throws IOException {
+        TestDirectory directory = directory();
+        int next = (int)
+                DirectoryLayout.firstIndexOfSegment(directory.files.list("log").get(3));
+        Loss.MIDDLE_SEGMENT.strike(directory.files);
+
+        snapshot(directory, directory.log.get(next - 3));
+        assertThat(start(directory.files.killed(), directory.log)).isEqualTo(Start.DAMAGED);
+        snapshot(directory, directory.log.get(next - 2));
+        assertThat(start(directory.files.killed(), directory.log)).isEqualTo(Start.COMPLETE);
     }
 
     private static void crashAtEachWrite(CrashableFiles files, List<Entry> log, Start least) {

@@ -63,6 +63,9 @@ public final class LogScan {
             }
         }
         skipObsolete(segments);
+        skip(
+                segments.subList(0, new CoveredGap(disk, logStart).segmentsBefore(segments)),
+                "comes before a gap that the snapshot covers");
         for (int i = 0; i < segments.size(); i++) {
             if (i == 0) {
                 expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.get(0)));
@@ -83,14 +86,15 @@ public final class LogScan {
         String newest = segments.get(segments.size() - 1);
         byte[] head = disk.readAll(file(newest), SegmentHeader.BYTES);
         if (SegmentHeader.defect(head) == null && beginsAnew(SegmentHeader.decode(head), newest)) {
-            List<String> obsolete = segments.subList(0, segments.size() - 1);
-            obsolete.forEach(name -> visitor.defect(new Defect(
-                    Kind.LEFTOVER,
-                    file(name),
-                    0,
-                    "left over from the log that was replaced by " + newest)));
-            obsolete.clear();
+            skip(
+                    segments.subList(0, segments.size() - 1),
+                    "left over from the log that was replaced by " + newest);
         }
+    }
+
+    private void skip(List<String> leftovers, String reason) {
+        leftovers.forEach(name -> visitor.defect(new Defect(Kind.LEFTOVER, file(name), 0, reason)));
+        leftovers.clear();
     }
 
     private boolean beginsAnew(SegmentHeader header, String name) {

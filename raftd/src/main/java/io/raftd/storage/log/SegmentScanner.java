@@ -37,6 +37,7 @@ public final class SegmentScanner {
     private @Nullable FsyncMark mark;
     private @Nullable String defect;
     private boolean wrongChecksum;
+    private boolean cutOff;
 
     /** The result of {@link #next}. */
     enum Found {
@@ -74,6 +75,7 @@ public final class SegmentScanner {
 
     Found next() {
         if (fill(Integer.BYTES) < Integer.BYTES) {
+            cutOff = position < end;
             return Found.NOTHING;
         }
         int first = ByteBuffer.wrap(buffer).getInt(at);
@@ -101,6 +103,11 @@ public final class SegmentScanner {
         return wrongChecksum;
     }
 
+    /** Returns whether the scan stopped because the file ends within a record or a mark. */
+    boolean isCutOff() {
+        return cutOff;
+    }
+
     private Found nextMark() {
         @Nullable
         FsyncMark m = fill(FsyncMark.BYTES) < FsyncMark.BYTES
@@ -108,6 +115,7 @@ public final class SegmentScanner {
                 : FsyncMark.decode(buffer, at, position);
         if (m == null || !m.equals(new FsyncMark(nonce, index - 1, chain))) {
             defect = "damaged fsync mark";
+            cutOff = end - position < FsyncMark.BYTES;
             return Found.NOTHING;
         }
         mark = m;
@@ -122,6 +130,7 @@ public final class SegmentScanner {
         defect = Entry.defect(buffer, at, available);
         if (defect != null) {
             wrongChecksum = possible && available >= length && !Entry.hasValidChecksum(buffer, at);
+            cutOff = length > end - position && length <= Entry.MAX_BYTES;
             return Found.NOTHING;
         }
         Entry e = Entry.view(buffer, at);

@@ -1,0 +1,64 @@
+package io.raftd.storage.log;
+
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a gap in the log that the newest snapshot covers. A crash in the repair of lost files can
+ * leave one. Nothing is lost then, so the log begins after the gap.
+ */
+record CoveredGap(FailStopFiles disk, LogStart start) {
+    /** Returns how many of the segments, given by name, come before the last such gap. */
+    int segmentsBefore(List<String> names) {
+        int before = 0;
+        for (int i = 1; i < names.size() && start.snapshot() != null; i++) {
+            long first = DirectoryLayout.firstIndexOfSegment(names.get(i));
+            End end = first <= start.latest() ? end(names.get(i - 1)) : null;
+            if (end == null || end.nextIndex > start.latest()) {
+                break;
+            }
+            if ((end.cutOff || end.nextIndex != first) && header(names.get(i)) != null) {
+                before = i;
+            }
+        }
+        return before;
+    }
+
+    private record End(long nextIndex, boolean cutOff) {}
+
+    /** Returns where a segment ends, or null if it has other damage than a missing end. */
+    private @Nullable End end(String name) {
+        long bytes = disk.size(file(name));
+        SegmentHeader header = header(name);
+        if (header == null) {
+            return bytes < SegmentHeader.BYTES ? new End(0, true) : null;
+        }
+        SegmentScanner scanner = new SegmentScanner(disk, header, header.start(), bytes);
+        SegmentScanner.Found found;
+        do {
+            found = scanner.next();
+        } while (found != SegmentScanner.Found.NOTHING);
+        if (scanner.rest().zeros()) {
+            return new End(scanner.index(), false);
+        }
+        return scanner.isCutOff() ? new End(scanner.index(), true) : null;
+    }
+
+    /** Returns null unless the header is valid, and belongs to this file and cluster. */
+    private @Nullable SegmentHeader header(String name) {
+        byte[] head = disk.readAll(file(name), SegmentHeader.BYTES);
+        if (SegmentHeader.defect(head) != null) {
+            return null;
+        }
+        SegmentHeader header = SegmentHeader.decode(head);
+        return header.file().equals(file(name)) && header.cluster().equals(start.cluster())
+                ? header
+                : null;
+    }
+
+    private static String file(String name) {
+        return DirectoryLayout.LOG + "/" + name;
+    }
+}
