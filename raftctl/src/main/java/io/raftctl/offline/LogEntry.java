@@ -38,11 +38,13 @@ public record LogEntry(
      *
      * @param by the name of its caller, or null if the log does not say
      * @param session the id of the client's session, or null if it had none
+     * @param sequence its number in that session, which a retry repeats
      * @param isExpiry whether it is the cluster's own command that ends overdue leases
      */
     public record Write(
             @Nullable String by,
             @Nullable String session,
+            long sequence,
             boolean isExpiry,
             List<Operation> operations) {
         /** How many characters of its id name a session. */
@@ -94,6 +96,7 @@ public record LogEntry(
             return new Write(
                     p.caller().length == 0 ? null : new String(p.caller(), StandardCharsets.UTF_8),
                     p.hasSession() ? p.stamp().session().toString() : null,
+                    p.stamp().sequence(),
                     p.command() instanceof MvccCommand.Expire,
                     Operation.of(p.command()));
         } catch (IllegalArgumentException unreadable) {

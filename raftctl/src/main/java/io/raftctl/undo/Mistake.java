@@ -25,6 +25,7 @@ final class Mistake {
     private @Nullable LogEntry first;
     private boolean hasExpiry;
     private boolean hasRestore;
+    private @Nullable Long original;
 
     private Mistake(IndexRange range) {
         this.range = range;
@@ -97,10 +98,20 @@ final class Mistake {
                 && selected.get((int) (index - range.from()));
     }
 
+    /** Looks whether a single entry without effect repeats an earlier one. */
+    void findOriginal(ClusterLog log) {
+        if (first != null && range.from() == range.to()) {
+            original = Retries.original(log, first);
+        }
+    }
+
     /** Says what the entries did, if there is no change to reverse. */
     String withoutEffect() {
         if (hasRestore) {
             return "only staged keys for a restore; undo the later entry that commits it";
+        }
+        if (original != null) {
+            return "only repeated entry " + original + "; undo that one";
         }
         return hasExpiry
                 ? "let leases expire, which cannot be undone"

@@ -87,6 +87,9 @@ final class Undo {
         if (mistake.timeMs() != null) {
             changes.begin(log, hasHistory);
             checkLeases(plan.reversed());
+            if (plan.changed().findAny().isEmpty()) {
+                mistake.findOriginal(log);
+            }
         }
         return plan;
     }

@@ -15,9 +15,13 @@ import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.DeleteRangeResponse;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,6 +128,37 @@ class UndoIT {
 
             assertThat(daemons.look("undo", index, "--dry-run").getAsJsonArray("keys"))
                     .hasSize(75);
+        }
+    }
+
+    @Test
+    void undoOfARetryNamesTheEntryThatTookEffect() throws IOException {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        Request.Builder put = Request.newBuilder().setTimeoutMs((int) BOUND.toMillis());
+        put.getPutBuilder().setKey(ByteString.copyFromUtf8("app/k"));
+        put.getSessionBuilder().setHigh(7).setSequence(1).setFirstIncomplete(1);
+        String original = send(put.build());
+        IntStream.range(0, 9).forEach(i -> daemons.look("kv", "put", "other", "" + i));
+        String retry = send(put.build());
+
+        assertThat(daemons.inside("undo", retry, "--yes").err())
+                .contains("only repeated entry " + original + "; undo that one");
+    }
+
+    /** Sends a write with its own session, and returns the index of its entry. */
+    private String send(Request write) throws IOException {
+        String before = newest(daemons).get("index").getAsString();
+        Endpoint node = Endpoint.parse(daemons.endpoints());
+        try (Socket socket = new Socket(node.host(), node.port())) {
+            Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
+            socket.getOutputStream().write(Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY));
+            assertThat(socket.getInputStream().read()).isNotNegative();
+            socket.getOutputStream().write(Frame.encode(FrameKind.REQUEST, 1, write, Frame.EMPTY));
+            return await().atMost(BOUND)
+                    .until(
+                            () -> newest(daemons).get("index").getAsString(),
+                            index -> !index.equals(before));
         }
     }
 
