@@ -3,6 +3,8 @@ package io.raftctl.cluster;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.DelayedProgress;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Machine;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.SnapshotTransfer;
@@ -11,6 +13,7 @@ import io.raftd.text.Phrases;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -22,14 +25,23 @@ public final class CatchUpWatch {
     /** How often a member may go through a snapshot that it has received. */
     private static final int PASSES = 4;
 
+    /** The slowest rate at which a starting node is expected to load its data. */
+    private static final long LOADED_BYTES_PER_SECOND = 8 << 20;
+
+    private final Machine machine;
+    private final long beganAt;
     private final DelayedProgress progress;
     private final Map<ByteString, Member> members = new HashMap<>();
 
-    public CatchUpWatch(DelayedProgress progress) {
-        this.progress = progress;
+    public CatchUpWatch(Globals globals) {
+        machine = globals.machine();
+        beganAt = machine.nanoTime();
+        progress = globals.delayedProgress();
     }
 
-    /** Returns whether a member has come closer to its goal since the last view. */
+    /**
+     * Returns whether a member has come closer to its goal since the last view, or may be starting.
+     */
     public boolean hasAdvanced(ClusterView view) {
         long committed = view.members().stream()
                 .flatMap(node -> Stream.ofNullable(node.status()))
@@ -46,7 +58,22 @@ public final class CatchUpWatch {
                         .hasAdvanced(node, status);
             }
         }
-        return advanced;
+        return advanced || mayBeStarting(view);
+    }
+
+    /**
+     * Returns whether a silent member may still be loading as much data as the others have. A node
+     * opens its port only after that, so that load balancers pass it by.
+     */
+    private boolean mayBeStarting(ClusterView view) {
+        long bytes = view.members().stream()
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .mapToLong(status -> status.getStateSize() + status.getLogBytes())
+                .max()
+                .orElse(0);
+        return view.members().stream().anyMatch(node -> !node.isReachable())
+                && TimeUnit.NANOSECONDS.toSeconds(machine.nanoTime() - beganAt)
+                        < bytes / LOADED_BYTES_PER_SECOND;
     }
 
     private final class Member {

@@ -80,7 +80,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
     private int await(List<WaitCondition> conditions, Duration timeout) {
         boolean service = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY));
         Deadline deadline = globals().deadline(timeout);
-        CatchUpWatch members = new CatchUpWatch(globals().delayedProgress());
+        CatchUpWatch members = new CatchUpWatch(globals());
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
                 Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);

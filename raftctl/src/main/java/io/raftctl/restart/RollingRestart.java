@@ -252,7 +252,7 @@ final class RollingRestart {
      */
     private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
         Deadline deadline = globals.deadline(limit);
-        CatchUpWatch members = new CatchUpWatch(globals.delayedProgress());
+        CatchUpWatch members = new CatchUpWatch(globals);
         while (true) {
             boolean last = deadline.isOver();
             ClusterPoll poll = poll();

@@ -102,6 +102,25 @@ class WaitCommandTest {
         assertThat(result.err().contains("n3 is catching up")).isEqualTo(step > 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 60", "4000, 560"})
+    void silentMemberGetsTheTimeToLoadTheData(long mebibytes, long seconds) {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status().setStateSize(mebibytes << 20))));
+        cluster.node(3).close();
+        HastyMachine machine = new HastyMachine();
+
+        assertThat(cluster.cli()
+                        .on(machine)
+                        .with("RAFTCTL_TIMEOUT", "")
+                        .run("wait", "caught-up=n3")
+                        .exit())
+                .isEqualTo(5);
+        assertThat(machine.nanoTime() / 1_000_000_000).isBetween(seconds - 10, seconds + 10);
+    }
+
     @Test
     void requiresCondition() {
         assertThat(cluster.cli().run("wait").exit()).isEqualTo(2);

@@ -185,10 +185,10 @@ final class BulkVerbs {
         trials.raftctl("snapshot list" + data, says("n3"));
         trials.raftctl("snapshot save b.snap" + data, says(allKeys));
         compareBackups();
-        // A node does not answer before it has loaded its state. systemd waits for that too.
+
         cluster.launch("n3");
-        cluster.awaitStarted("n3");
-        trials.raftctl("wait healthy caught-up=n3", run -> checkDigests());
+
+        trials.raftctl("wait healthy caught-up=n3", run -> checkDigests(), SILENCE);
     }
 
     private void changeMembers() throws IOException {

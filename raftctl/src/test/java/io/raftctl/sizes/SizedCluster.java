@@ -99,10 +99,7 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
                         Stream.concat(Stream.of(options), Stream.of("--advertise", advertised(id)))
                                 .toList());
         launch(id);
-        awaitStarted(id);
-    }
 
-    void awaitStarted(String id) {
         await().atMost(PATIENCE)
                 .until(() -> !get(id).process().out().isEmpty() || !get(id).isAlive());
     }
