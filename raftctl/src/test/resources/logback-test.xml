@@ -5,6 +5,9 @@
       <pattern>%d %-5level %logger{0} %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- Simulated nodes warn of every fault. -->
+  <logger name="io.raftd.assembly" level="error"/>
+  <logger name="io.raftd.server" level="error"/>
   <root level="warn">
     <appender-ref ref="stderr"/>
   </root>

@@ -3,6 +3,8 @@ package io.raftd;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Ticker;
+import io.raftd.assembly.NodeSetup;
+import io.raftd.assembly.StoredData;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
@@ -131,9 +133,7 @@ final class Service {
         try {
             Sockets sockets = openSockets();
             startMonitors(disk);
-            StoredData stored =
-                    new StoredData(config, files, new DiskThread("raftd-flush", this::fail));
-            start(stored.open(options.describe()), sockets, ready);
+            start(read(files), sockets, ready);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);
@@ -218,18 +218,31 @@ final class Service {
         log.info("serving /metrics, /livez and /readyz at http://{}", metrics);
     }
 
-    private void start(Daemon.Start found, Sockets sockets, MarkerFile ready)
+    private StoredData read(DataFiles files) {
+        StoredData stored = StoredData.open(
+                files, AssemblySettings.storage(config, new DiskThread("raftd-flush", this::fail)));
+        Advice missingSeeds = stored.opened().recovered().isMember() ? null : config.missingSeeds();
+        if (missingSeeds != null) {
+            stored.opened().storage().close();
+            throw ExitException.usage(missingSeeds);
+        }
+        return stored;
+    }
+
+    private void start(StoredData found, Sockets sockets, MarkerFile ready)
             throws InterruptedException, ExecutionException {
         EventLoop loop = sockets.loop();
+        NodeSetup setup = AssemblySettings.setup(
+                config, found.opened().recovered().isMember(), version, options.describe());
         Daemon made = loop.submit(() -> new Daemon(
                         config,
                         found,
                         new Daemon.Instruments(fsyncs, faults, pages),
                         sockets,
-                        version,
+                        setup,
                         this::fail))
                 .get();
-        ChannelFuture bound = made.open(config).await();
+        ChannelFuture bound = made.open().await();
         if (!bound.isSuccess()) {
             throw notBound(Setting.LISTEN, config.listen(), bound.cause());
         }

@@ -1,4 +1,4 @@
-/** The daemon's entry point, and the only package that assembles a running node from its parts. */
+/** The daemon's entry point, which gives a node its threads, sockets and TLS. */
 @NullMarked
 package io.raftd;
 

@@ -76,6 +76,7 @@ class LayeringTest {
     private static final String TRACE = "io.raftd.trace";
     private static final String TRACE_VERBS = "io.raftctl.trace";
     private static final String DAEMON = "io.raftd";
+    private static final String ASSEMBLY = "io.raftd.assembly";
     private static final String FILES = "io.raftd.files";
     private static final String PROTOCOL = "io.raftd.protocol";
     private static final String CLIENT = "io.raftd.client";
@@ -143,8 +144,27 @@ class LayeringTest {
                             ACCOUNTS, BUDGET, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV,
                             METRICS, FILES, PROTOCOL)),
             Map.entry(
+                    ASSEMBLY,
+                    Set.of(
+                            BUDGET,
+                            DISK,
+                            WORK,
+                            SECURITY,
+                            RAFT,
+                            NODE,
+                            STORAGE,
+                            TRANSPORT,
+                            TRACE,
+                            KV,
+                            SERVER,
+                            METRICS,
+                            MONITORING,
+                            FILES,
+                            PROTOCOL)),
+            Map.entry(
                     DAEMON,
                     Set.of(
+                            ASSEMBLY,
                             BUDGET,
                             CONFIG,
                             LOGGING,
@@ -295,6 +315,7 @@ class LayeringTest {
             Map.entry(
                     "org.slf4j",
                     in(
+                            ASSEMBLY,
                             ETCD,
                             SECURITY,
                             TRANSPORT,
@@ -432,7 +453,7 @@ class LayeringTest {
     @Test
     void eventLoopHasOneClock() {
         check(noClasses()
-                .that(in(DAEMON, SERVER, ETCD, TRANSPORT, TRACE, READ, BUDGET, METRICS))
+                .that(in(DAEMON, ASSEMBLY, SERVER, ETCD, TRANSPORT, TRACE, READ, BUDGET, METRICS))
                 .and()
                 .doNotHaveSimpleName("StartupCheck")
                 .should()

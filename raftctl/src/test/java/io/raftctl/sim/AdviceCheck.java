@@ -164,8 +164,9 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
             node.heap(null);
         }
         node.files().setFree(SimFiles.AMPLE_SPACE);
-        if (node.isDamaged() && raftctl.run("wait", "leader", "--timeout", "3s").exit() == 0) {
-            node.dropLog(requireNonNull(node.lastStatus()).self(), random);
+        if (node.damage().isDamaged()
+                && raftctl.run("wait", "leader", "--timeout", "3s").exit() == 0) {
+            node.damage().dropLog(requireNonNull(node.lastStatus()).self(), random);
         }
         node.startIfDown();
     }

@@ -203,7 +203,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
         return world.nodes().stream()
                 .filter(node -> node.status() != null
                         && node.status().cluster() == null
-                        && !node.isDamaged())
+                        && !node.damage().isDamaged())
                 .toList();
     }
 }

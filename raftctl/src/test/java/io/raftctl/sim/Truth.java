@@ -68,7 +68,7 @@ record Truth(Simulator world, Troubles troubles) {
 
     /** A node that waits for the rebuild of its log answers raftctl, but no other node. */
     boolean answers(SimNode node) {
-        return !node.isDamaged()
+        return !node.damage().isDamaged()
                 && node.server() != null
                 && node.status() != null
                 && !node.isPaused();
@@ -94,7 +94,7 @@ record Truth(Simulator world, Troubles troubles) {
                 && !isSlow(node)
                 && !node.files().isFull()
                 && !node.hasSmallHeap()
-                && !node.isWithoutLog();
+                && !node.damage().isWithoutLog();
     }
 
     boolean isSound(Member member) {
@@ -137,8 +137,8 @@ record Truth(Simulator world, Troubles troubles) {
                 && node.lastStatus().self().equals(replica)
                 && node.lastStatus().state() != MemberState.REMOVED
                 && !troubles.isDestroyed(node)
-                && !node.isDamaged()
-                && !node.isWithoutLog();
+                && !node.damage().isDamaged()
+                && !node.damage().isWithoutLog();
     }
 
     /** Returns how long a cluster that can commit may take to elect a leader and do so, in ns. */

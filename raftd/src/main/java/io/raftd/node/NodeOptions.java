@@ -65,6 +65,19 @@ public record NodeOptions(
         }
     }
 
+    public NodeOptions withState(StateBudget budget) {
+        return new NodeOptions(
+                address,
+                bootstrap,
+                settings,
+                inboxBytes,
+                snapshots,
+                capabilities,
+                budget,
+                autopilot,
+                join);
+    }
+
     public NodeOptions {
         // Avoid Comparator.comparing here. It creates a serializable lambda, which the JVM's
         // start-up cache cannot store.

@@ -12,6 +12,7 @@ import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Hello.Purpose;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * also two kinds of temporary link: links for the bootstrap messages that form a cluster, and links
  * for replies to non-members. Use this class only on the event loop.
  */
-public final class PeerLinks implements Transport, AutoCloseable {
+public final class PeerLinks implements PeerNetwork, AutoCloseable {
     /** Receives events from the links, on the event loop. */
     public interface LinkEvents {
         /** Reports that, according to a member, the cluster has removed this replica. */
@@ -167,7 +168,12 @@ public final class PeerLinks implements Transport, AutoCloseable {
         }
     }
 
-    public Joiners joiners() {
+    @Override
+    public List<Joiner> waitingToJoin() {
+        return joiners.list();
+    }
+
+    Joiners joiners() {
         return joiners;
     }
 
@@ -284,6 +290,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * Returns the connected peers that announce an address other than their configured address.
      * Each result carries the announced address.
      */
+    @Override
     public List<Member> elsewhere() {
         return announced.keySet().stream()
                 .flatMap(replica -> Stream.ofNullable(elsewhere(replica)))
@@ -454,6 +461,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /** Returns why each disconnected peer is so. Its address is the one that this node tries. */
+    @Override
     public Map<Member, String> problems() {
         Map<Member, String> problems = new LinkedHashMap<>();
         new TreeMap<>(peers).forEach((peer, link) -> {
@@ -466,6 +474,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     /** Returns the round-trip time to each connected peer, in microseconds. */
+    @Override
     public Map<ReplicaId, Long> roundTripsUs() {
         Map<ReplicaId, Long> times = new TreeMap<>();
         peers.forEach((peer, link) -> {

@@ -118,7 +118,10 @@ class AutopilotScenarioTest {
     void damagedNodeSetsItsFilesAsideAndRebuilds() {
         SimNode node = follower();
         byte[] damaged = damage(node);
-        world.await("it is rebuilt", MINUTE, () -> !node.isDamaged() && !node.isWithoutLog());
+        world.await(
+                "it is rebuilt",
+                MINUTE,
+                () -> !node.damage().isDamaged() && !node.damage().isWithoutLog());
         assertThat(node.files().image().subMap("damaged/", "damaged0").values())
                 .singleElement()
                 .isEqualTo(damaged);
@@ -307,8 +310,8 @@ class AutopilotScenarioTest {
         SortedMap<String, byte[]> files = node.files().image();
         files.keySet().removeIf(file -> file.startsWith("log/"));
         node.files().replace(files);
-        node.startDamaged(good);
-        assertThat(node.isDamaged()).isTrue();
+        node.damage().startDamaged(good);
+        assertThat(node.damage().isDamaged()).isTrue();
         awaitVoter(node);
     }
 
@@ -320,8 +323,8 @@ class AutopilotScenarioTest {
         byte[] segment = requireNonNull(files.get(files.tailMap("log/").firstKey()));
         segment[0] ^= 1;
         node.files().replace(files);
-        node.startDamaged(good);
-        assertThat(node.isDamaged()).isTrue();
+        node.damage().startDamaged(good);
+        assertThat(node.damage().isDamaged()).isTrue();
         return segment;
     }
 

@@ -23,9 +23,21 @@ final class CrashPoints {
         /** A snapshot that is being received. */
         STAGED,
         TEMPORARY,
+        ARCHIVED,
+        SET_ASIDE,
+        HIDDEN,
         DIRECTORY;
 
         static Kind of(String file) {
+            if (file.startsWith("archive/")) {
+                return ARCHIVED;
+            }
+            if (file.startsWith("damaged/")) {
+                return SET_ASIDE;
+            }
+            if (file.startsWith(".")) {
+                return HIDDEN;
+            }
             if (file.endsWith(".tmp")) {
                 return TEMPORARY;
             }

@@ -6,6 +6,9 @@ import static io.raftd.sim.SimPlan.SECOND;
 import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.sim.SimFiles.Operation;
+import io.raftd.storage.offline.StartPreview;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -150,13 +153,52 @@ public final class DiskFaults {
         Image image = new Image(node.files());
         image.damageLog(fault.random());
         node.files().replace(image.files);
-        if (node.dropLog(status.self(), fault.random())) {
+        if (node.damage().dropLog(status.self(), fault.random())) {
             fault.tookEffect();
         } else {
             node.files().replace(good);
         }
         node.startIfDown();
         fault.undo(node::startIfDown);
+    }
+
+    static void rottenSnapshot(FaultInstance fault) {
+        SimNode node = fault.victim();
+        SimFiles files = node.files();
+        if (!isMember(node) || files.isFailing()) {
+            return;
+        }
+        node.losePower();
+        SortedMap<String, byte[]> good = files.image();
+        SortedMap<String, byte[]> image = files.image();
+        image.keySet().stream()
+                .filter(file -> file.matches("snapshots/.*[.]snap"))
+                .reduce((older, newer) -> newer)
+                .map(image::get)
+                .ifPresent(bytes -> bytes[fault.random().below(bytes.length)] ^= 1);
+        files.replace(image);
+        if (canFallBack(files)) {
+            fault.tookEffect();
+            fault.world().coordination().history().excuse();
+            files.killAfter(fault.random().below(24));
+            node.startIfDown();
+            files.cancelCrash();
+            if (fault.random().withProbability(0.5)) {
+                node.losePower();
+            }
+        } else {
+            files.replace(good);
+        }
+        node.startIfDown();
+        fault.undo(node::startIfDown);
+    }
+
+    private static boolean canFallBack(SimFiles files) {
+        try {
+            return StartPreview.mendsAll(files);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Flips a bit in the log or in a snapshot, and lets the node try to start on that. */
@@ -174,7 +216,7 @@ public final class DiskFaults {
             bytes[random.below(bytes.length)] ^= 1;
         }
         node.files().replace(image.files);
-        node.startDamaged(good);
+        node.damage().startDamaged(good);
     }
 
     /** A byte range of a file. {@code to} is exclusive. */
@@ -252,8 +294,8 @@ public final class DiskFaults {
         damage.to(image, fault.random());
         node.files().replace(image.files);
         fault.tookEffectIf(!equal(good, image.files));
-        node.startDamaged(good);
-        fault.undo(() -> node.restore(good));
+        node.damage().startDamaged(good);
+        fault.undo(() -> node.damage().restore(good));
     }
 
     private static boolean equal(SortedMap<String, byte[]> a, SortedMap<String, byte[]> b) {

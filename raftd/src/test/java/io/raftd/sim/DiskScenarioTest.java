@@ -251,8 +251,8 @@ class DiskScenarioTest {
         damaged.put("identity", new byte[100]);
         node.files().replace(damaged);
         node.files().killAfter(0);
-        node.startDamaged(good);
-        node.restore(good);
+        node.damage().startDamaged(good);
+        node.damage().restore(good);
         assertThat(node.isUp()).isFalse();
         cluster.await("the node starts", 10 * SECOND, node::isUp);
         cluster.world().settle();

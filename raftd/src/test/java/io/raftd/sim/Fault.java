@@ -131,7 +131,11 @@ public enum Fault {
     /**
      * A node's log is damaged. The operator makes the node rebuild its log from the other nodes.
      */
-    REBUILD(DiskFaults::rebuild);
+    REBUILD(DiskFaults::rebuild),
+    /**
+     * The newest snapshot rots. The node must start from an older one, also if it crashes at that.
+     */
+    ROTTEN_SNAPSHOT(DiskFaults::rottenSnapshot);
 
     @SuppressWarnings("ImmutableEnumChecker") // the function is stateless
     private final Consumer<FaultInstance> inject;

@@ -1,13 +1,19 @@
 package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
+import io.raftd.assembly.NodeAssembly;
+import io.raftd.assembly.NodeHost;
+import io.raftd.assembly.NodeResources;
+import io.raftd.assembly.NodeSetup;
+import io.raftd.assembly.Shutdown;
+import io.raftd.assembly.StoredData;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
-import io.raftd.names.EventType;
+import io.raftd.memory.MemoryPlan;
+import io.raftd.metrics.Histogram;
 import io.raftd.names.MemberState;
 import io.raftd.node.Node;
 import io.raftd.node.NodeCondition;
@@ -17,7 +23,6 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
-import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
@@ -30,52 +35,55 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.Walk;
+import io.raftd.security.LoginQueue;
+import io.raftd.security.Passwords;
+import io.raftd.server.RequestLimits;
+import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.history.HistoryDirectory;
-import io.raftd.storage.offline.LogRebuild;
 import io.raftd.work.Quota;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One simulated raftd process, from its start to its exit or crash. It connects a real {@link Node}
- * to the simulated disk and network. It also schedules the iterations of the node's event loop,
- * which are called turns.
+ * One simulated raftd process, from its start to its exit or crash. It connects a
+ * {@link NodeAssembly} to the simulated disk and network. It also schedules the iterations of the
+ * node's event loop, which are called turns.
  */
-final class Incarnation {
+final class Incarnation implements NodeHost {
     private static final int READ_BYTES = 1 << 20;
     private static final int MAX_IDLE_TURNS = 50;
-    private static final long MAX_SHUTDOWN_DELAY = 2 * SimPlan.SECOND;
 
     private final SimNode machine;
     private final Simulator world;
     private final SeededRandom random;
+    private final SeededRandom coreRandom;
+    private final SeededRandom ids;
     private final DataDirectory storage;
     private final SimDisk disk;
 
-    /** The threads for snapshots, for writing the history, for reading it, and for events. */
+    /** All threads but the event loop and the log's. */
     private final List<SimDisk> background = new ArrayList<>();
 
     private final SimWire wire;
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
+    private final NodeAssembly assembly;
     private final Node node;
     private final @Nullable SimServer server;
-    private final StoreServices services = new StoreServices(
-            this::query,
-            this::offer,
-            () -> requireNonNull(status()),
-            () -> ServiceBounds.PLAN,
-            this::scheduleTurn);
+
     private final ServiceBounds bounds;
     private final List<Runnable> answers = new ArrayList<>();
+
+    /** The timers that came due while the process was paused. */
+    private final List<Runnable> overdue = new ArrayList<>();
 
     /**
      * The highest feature level that each peer supports, as announced to this process. A feature
@@ -97,41 +105,39 @@ final class Incarnation {
         this.machine = machine;
         this.world = world;
         this.random = random;
-        bounds = new ServiceBounds(machine.id(), services);
+        coreRandom = random.fork("core");
+        ids = random.fork("ids");
+        noteDiskFault();
+        StoredData stored = StoredData.open(machine.files(), storageOptions());
+        storage = stored.opened().storage();
+        recovered = stored.opened().recovered();
+        watched = world.invariants().watch(recovered.self());
+        check(stored);
+
+        disk = new SimDisk(world.events(), random.fork("disk"), machine.files(), machine::died);
         wire = new SimWire(
                 world, machine, world.isOperated() ? new SimLinks(world, machine, this) : null);
-        SimFiles files = machine.files();
-        HistoryDirectory history = world.coordination().history().directory(machine);
-        KeyValueStore empty = world.coordination().history().store(history, machine);
-        noteDiskFault();
-        DataDirectory.Opened opened;
-        try {
-            opened = DataDirectory.open(
-                    files,
-                    machine.id(),
-                    world.storageOptions(),
-                    random.fork("disk id")::uuid,
-                    history,
-                    empty);
-        } catch (StorageFailure refusal) {
-            if (!machine.hasAutopilot()) {
-                throw refusal;
-            }
-            history = world.coordination().history().directory(machine);
-            empty = world.coordination().history().store(history, machine);
-            opened = LogRebuild.await(
-                    files, refusal, world.storageOptions(), random.fork("disk id")::uuid, history);
-        }
-        disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
-        disk.latency(machine.diskLatency());
-        for (String name : List.of("background", "history", "past", "events")) {
-            background.add(new SimDisk(world.events(), random.fork(name), files, machine::died));
-        }
-        background.forEach(thread -> thread.latency(machine.diskLatency()));
-        storage = opened.storage();
-        recovered = opened.recovered();
-        watched = world.invariants().watch(recovered.self());
-        List<Entry> log = read(opened);
+        NodeSetup setup = setup();
+        assembly = new NodeAssembly(stored, setup, resources(), this);
+        node = assembly.node();
+        bounds = new ServiceBounds(machine.id(), assembly.services());
+        server = world.isOperated() ? new SimServer(world, this, assembly, setup) : null;
+        latency(machine.diskLatency());
+    }
+
+    private StoredData.Options storageOptions() {
+        return new StoredData.Options(
+                machine.id(),
+                machine.hasAutopilot(),
+                world.storageOptions(),
+                ServiceBounds.STORE,
+                world.coordination().history().options(machine, thread("flush")),
+                random.fork("disk id")::uuid);
+    }
+
+    /** Checks what the start has found against what the node had made durable. */
+    private void check(StoredData stored) {
+        List<Entry> log = read(stored.opened());
         if (recovered.snapshot() != null) {
             world.releases().stored(machine, recovered.snapshot().point());
         }
@@ -139,21 +145,10 @@ final class Incarnation {
         if (recovered.damage() == null) {
             watched.durableState().recovered(recovered, log);
         }
-        KeyValueStore store = (KeyValueStore) opened.restore(empty);
-        watched.restarted(recovered.snapshot(), store.digest());
-        Ports ports = new Ports(
-                new WatchedStorage(
-                        opened.storage(), watched.durableState(), world.timeline(), machine),
-                new WatchedSnapshots(opened.storage().snapshots(), watched.durableState(), world),
-                wire,
-                new WatchedStore(store, watched, world.coordination()),
-                disk,
-                background.get(0),
-                background.get(1),
-                background.get(2),
-                this::completed,
-                random.fork("ids")::uuid,
-                this::decided);
+        watched.restarted(recovered.snapshot(), stored.state().digest());
+    }
+
+    private NodeSetup setup() {
         NodeOptions options = new NodeOptions(
                 machine.address(),
                 machine.bootstrap(),
@@ -164,20 +159,97 @@ final class Incarnation {
                 machine.budget(),
                 machine.hasAutopilot(),
                 world.seeds());
-        node = new Node(recovered, options, random.fork("core"), ports, localNow());
-        node.prioritize(machine.priority());
-        server = world.isOperated()
-                ? new SimServer(
-                        this,
-                        node,
-                        new SimGauges(
-                                world,
-                                machine,
-                                wire.links(),
-                                storage,
-                                world.events().now()),
-                        background.get(3))
-                : null;
+        return new NodeSetup(
+                options,
+                machine.priority(),
+                "simulated",
+                new RequestLimits(1 << 20),
+                1000,
+                Duration.ofMillis(100),
+                new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null),
+                List.of(),
+                List.of());
+    }
+
+    private NodeResources resources() {
+        Histogram fsyncs = new Histogram(10 * SimPlan.SECOND);
+        disk.timeWith(ns -> fsyncs.record(nanoTime(), ns));
+        return new NodeResources(
+                new NodeResources.Workers(
+                        disk,
+                        thread("snapshots"),
+                        thread("history"),
+                        thread("past"),
+                        thread("events"),
+                        thread("archive"),
+                        thread("background")),
+                wire,
+                machine.journal(),
+                fsyncs,
+                new Passwords(new LoginQueue(Runnable::run, this::schedule)),
+                null,
+                null);
+    }
+
+    private SimDisk thread(String name) {
+        SimDisk thread =
+                new SimDisk(world.events(), random.fork(name), machine.files(), machine::died);
+        // If the start fails, no job must run.
+        thread.pause();
+        background.add(thread);
+        return thread;
+    }
+
+    void start() {
+        background.forEach(SimDisk::resume);
+        assembly.start();
+    }
+
+    @Override
+    public Ports wrap(Ports ports) {
+        return ports.with(
+                new WatchedStorage(
+                        ports.storage(), watched.durableState(), world.timeline(), machine),
+                new WatchedSnapshots(ports.snapshots(), watched.durableState(), world),
+                new WatchedStore((KeyValueStore) ports.machine(), watched, world.coordination()),
+                ports.events().andThen(this::decided));
+    }
+
+    @Override
+    public long wallTimeMs() {
+        return machine.wallTimeMs();
+    }
+
+    @Override
+    public void schedule(Runnable action, long delayMs) {
+        world.events().after(delayMs * SimPlan.MILLISECOND, () -> whenAwake(action));
+    }
+
+    /** Runs the action once the process runs, unless it ends before. */
+    void whenAwake(Runnable action) {
+        if (dead) {
+            return;
+        }
+        if (machine.isPaused()) {
+            overdue.add(action);
+        } else {
+            action.run();
+        }
+    }
+
+    @Override
+    public long random(long bound) {
+        return coreRandom.applyAsLong(bound);
+    }
+
+    @Override
+    public UUID randomId() {
+        return ids.uuid();
+    }
+
+    @Override
+    public MemoryPlan memory(long storedBytes) {
+        return ServiceBounds.PLAN;
     }
 
     @Nullable
@@ -186,22 +258,11 @@ final class Incarnation {
     }
 
     boolean isAlive() {
-        return !dead;
+        return !dead && machine.process() == this;
     }
 
     void prioritize(int priority) {
         node.prioritize(priority);
-    }
-
-    /**
-     * Stands in for the archive's thread, which keeps the daemon's plan for the disk up to date.
-     */
-    private void surveyDisk() {
-        try {
-            storage.survey().refresh(machine.files());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static List<Entry> read(DataDirectory.Opened opened) {
@@ -214,12 +275,8 @@ final class Incarnation {
         return log;
     }
 
-    private StateMachine.Answer query(StateMachine.Query query) {
-        return node.query(query);
-    }
-
     StoreServices services() {
-        return services;
+        return assembly.services();
     }
 
     ServiceBounds bounds() {
@@ -229,7 +286,7 @@ final class Incarnation {
     /** Reads the keys under a prefix at once, from a view of the newest revision. */
     List<Item> scan(String prefix) {
         List<Item> items = new ArrayList<>();
-        try (Reader reader = services.readers().open(loss -> {})) {
+        try (Reader reader = services().readers().open(loss -> {})) {
             KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
             Walk<Item> walk =
                     KeySource.at(reader, reader.revision(), range).keys().map(KeyCursor::item);
@@ -241,7 +298,8 @@ final class Incarnation {
         return items;
     }
 
-    private long localNow() {
+    @Override
+    public long nanoTime() {
         return machine.clock().at(world.events().now());
     }
 
@@ -268,35 +326,41 @@ final class Incarnation {
 
     void resume() {
         planWake();
-        scheduleTurn();
+        requestTurn();
+        overdue.forEach(action -> schedule(action, 0));
+        overdue.clear();
         disk.resume();
         background.forEach(SimDisk::resume);
     }
 
-    /** Shuts down like the daemon: transfers leadership, waits briefly, and closes the storage. */
+    /** Stops gracefully. {@code ended} runs just before the storage is closed. */
     void stop(Runnable ended) {
-        if (stopping) {
-            return;
-        }
         stopping = true;
-        if (server != null) {
-            server.record(EventType.STOPPING, Map.of());
-        }
-        offer(new Input.TransferLeadership(null, new CapturedReply<>()));
-        world.events().after(random.below(MAX_SHUTDOWN_DELAY), () -> {
-            if (!dead) {
+        whenAwake(() -> assembly.stop(new Shutdown.Parts() {
+            @Override
+            public void stopAccepting() {
+                machine.note("accepts no more clients");
+            }
+
+            @Override
+            public boolean isDrained() {
+                return random.withProbability(0.1);
+            }
+
+            @Override
+            public void close() {
                 dead = true;
                 background.forEach(SimDisk::die);
-                disk.execute(() -> close(ended));
+                disk.execute(() -> closeStorage(ended));
             }
-        });
+        }));
     }
 
     /**
      * Closes the storage. Closing can fail because it writes to the disk: it records in the log
      * that the last fsync completed.
      */
-    private void close(Runnable ended) {
+    private void closeStorage(Runnable ended) {
         ended.run();
         try {
             storage.close();
@@ -314,19 +378,22 @@ final class Incarnation {
         }
     }
 
-    private void completed(Input input) {
+    @Override
+    public void execute(Runnable action) {
         noteDiskFault();
         if (!dead) {
-            offer(input);
+            action.run();
+            requestTurn();
         }
     }
 
-    boolean offer(Input input) {
+    @Override
+    public boolean offer(Input input) {
         hadInput = true;
         if (machine.isPaused()) {
             machine.waited();
         }
-        scheduleTurn();
+        requestTurn();
         return node.offer(
                 input instanceof Input.ChangeMembers change
                         ? world.autopilot().requested(this, change)
@@ -334,9 +401,7 @@ final class Incarnation {
     }
 
     private void decided(Event event) {
-        if (server != null) {
-            server.record(event);
-        }
+
         world.decided(machine, event);
         if (event instanceof Event.LeaderElected e) {
             world.invariants().elected(e.term(), recovered.self());
@@ -386,7 +451,7 @@ final class Incarnation {
     /** Handles a handshake in which a peer announces its feature level. */
     void met(ReplicaId peer, PeerCapabilities capabilities) {
         peerLevels.put(peer, capabilities.featureLevel());
-        offer(new Input.Met(peer, capabilities));
+        assembly.met(peer, capabilities);
     }
 
     void stallUntil(long time, Runnable onEffect) {
@@ -424,7 +489,8 @@ final class Incarnation {
     /**
      * Schedules a turn after a short delay. That turn handles all inputs that have arrived by then.
      */
-    void scheduleTurn() {
+    @Override
+    public void requestTurn() {
         if (!turnPlanned && !machine.isPaused()) {
             turnPlanned = true;
             world.events().after(random.exponential(world.turnDelay()), () -> {
@@ -439,10 +505,9 @@ final class Incarnation {
             return;
         }
         noteDiskFault();
-        surveyDisk();
 
         try {
-            node.turn(localNow(), machine.wallTimeMs());
+            node.turn(nanoTime(), machine.wallTimeMs());
         } catch (StorageFailure failure) {
             die();
             machine.ended(failure);
@@ -457,7 +522,7 @@ final class Incarnation {
             machine.joined();
         }
         if (status.state() == MemberState.MEMBER) {
-            machine.hasLog();
+            machine.damage().hasLog();
         }
         world.invariants().turned(status);
         if (status.state() == MemberState.REMOVED) {
@@ -469,17 +534,12 @@ final class Incarnation {
             machine.kill();
             return;
         }
-        if (server != null) {
-            server.turned(status);
-        }
+
         checkNoBusyLoop(before, status);
         List<Runnable> replies = List.copyOf(answers);
         answers.clear();
         replies.forEach(Runnable::run);
-        if (services.runTurn(localNow())) {
-            scheduleTurn();
-        }
-        bounds.turned(localNow());
+        assembly.afterTurn(() -> bounds.turned(nanoTime()));
         planWake();
     }
 
@@ -502,7 +562,7 @@ final class Incarnation {
     void planWake() {
         long next = machine.clock().when(node.nextTurn());
         if (next <= world.events().now()) {
-            scheduleTurn();
+            requestTurn();
         } else if (next < wakeAt) {
             wakeAt = next;
             world.events().at(next, () -> wake(next));
@@ -515,7 +575,7 @@ final class Incarnation {
         }
         wakeAt = Long.MAX_VALUE;
         if (machine.clock().when(node.nextTurn()) <= world.events().now()) {
-            scheduleTurn();
+            requestTurn();
         } else {
             planWake();
         }

@@ -3,6 +3,7 @@ package io.raftd.sim;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ final class SimDisk implements Executor {
     private long latency = 300_000;
     private long stalledUntil;
     private Runnable onEffect = () -> {};
+    private LongConsumer timer = ns -> {};
+    private long beganAt;
     private boolean stopped;
     private boolean overdue;
     private long operationsOfAJob = 4;
@@ -36,6 +39,11 @@ final class SimDisk implements Executor {
     /** Sets the mean duration of a job in nanoseconds. */
     void latency(long mean) {
         latency = mean;
+    }
+
+    /** Sets who is told how long each job took that changed a file. */
+    void timeWith(LongConsumer next) {
+        timer = next;
     }
 
     /** Makes the current job, if any, finish within {@code time}. */
@@ -81,6 +89,7 @@ final class SimDisk implements Executor {
         Runnable next = inFlight == null ? jobs.poll() : null;
         if (next != null) {
             inFlight = next;
+            beganAt = events.now();
             events.after(latency / 2 + random.exponential(latency / 2), () -> end(next));
         }
     }
@@ -103,6 +112,9 @@ final class SimDisk implements Executor {
             inFlight = null;
             killed.run();
             return;
+        }
+        if (files.operations() > before) {
+            timer.accept(events.now() - beganAt);
         }
         operationsOfAJob = Math.max(1, files.operations() - before);
         inFlight = null;

@@ -180,7 +180,7 @@ public final class SimFiles implements DataFiles {
 
     /**
      * A change to a directory entry. It creates a file if {@code content} is set, renames a file if
-     * {@code from} is set, and otherwise deletes a file.
+     * {@code from} is set, and otherwise deletes a file. A move to another directory has both.
      */
     private record DirectoryChange(
             String name,
@@ -189,7 +189,8 @@ public final class SimFiles implements DataFiles {
         void apply(SortedMap<String, Content> names) {
             Content named = content;
             if (from != null) {
-                named = names.remove(from);
+                Content old = names.remove(from);
+                named = content == null ? old : content;
                 if (named == null) {
                     return;
                 }
@@ -416,8 +417,11 @@ public final class SimFiles implements DataFiles {
     @Override
     public List<String> list(String directory) {
         List<String> found = new ArrayList<>();
-        for (String name : names.keySet()) {
-            if (directory(name).equals(directory)) {
+        for (String name : (directory.isEmpty()
+                        ? names
+                        : names.subMap(directory + "/", directory + "0"))
+                .keySet()) {
+            if (directory(name).equals(directory) && !name.startsWith(".")) {
                 found.add(name.substring(name.lastIndexOf('/') + 1));
             }
         }
@@ -512,8 +516,8 @@ public final class SimFiles implements DataFiles {
     @Override
     public void rename(String from, String to) throws IOException {
         attempt(Operation.RENAME, to);
-        content(from);
-        name(new DirectoryChange(to, null, from));
+        Content moved = content(from);
+        name(new DirectoryChange(to, directory(from).equals(directory(to)) ? null : moved, from));
     }
 
     @Override
@@ -536,13 +540,22 @@ public final class SimFiles implements DataFiles {
             if (directory.isEmpty()) {
                 durableDirectories.addAll(directories);
             }
-            directoryChanges.removeIf(r -> {
-                boolean fsynced = directory(r.name).equals(directory);
-                if (fsynced) {
-                    r.apply(durableNames);
-                }
-                return fsynced;
-            });
+            List<DirectoryChange> pending = List.copyOf(directoryChanges);
+            directoryChanges.clear();
+            pending.forEach(change -> settle(change, directory));
+        }
+    }
+
+    /** Makes as much of a change durable as an fsync of the directory does, and keeps the rest. */
+    private void settle(DirectoryChange change, String directory) {
+        if (directory(change.name).equals(directory)) {
+            change.apply(durableNames);
+            directoryChanges.removeIf(earlier -> earlier.name.equals(change.from));
+        } else if (change.from != null && directory(change.from).equals(directory)) {
+            durableNames.remove(change.from);
+            directoryChanges.add(new DirectoryChange(change.name, change.content, null));
+        } else {
+            directoryChanges.add(change);
         }
     }
 

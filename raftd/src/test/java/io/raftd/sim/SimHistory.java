@@ -1,15 +1,14 @@
 package io.raftd.sim;
 
-import io.raftd.kv.KeyValueStore;
+import io.raftd.assembly.StoredData;
 import io.raftd.kv.history.HistoryPolicy;
-import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.storage.history.HistoryDirectory;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /**
  * Draws how the nodes of a run keep their history, and checks that none has a shorter one than the
@@ -55,14 +54,9 @@ final class SimHistory {
         bufferBytes = 256 << 10;
     }
 
-    HistoryDirectory directory(SimNode node) {
-        return new HistoryDirectory(node.files(), bufferBytes / 2).warning(node::note);
-    }
-
-    KeyValueStore store(HistoryDirectory directory, SimNode node) {
-        return new KeyValueStore(
-                        new HistorySpace(directory, bufferBytes, node::note), ServiceBounds.STORE)
-                .keeping(policy);
+    StoredData.HistoryOptions options(SimNode node, Executor flush) {
+        return new StoredData.HistoryOptions(
+                policy, bufferBytes, bufferBytes / 2, flush, node::note);
     }
 
     int level(int usable) {

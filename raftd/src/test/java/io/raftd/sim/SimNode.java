@@ -13,12 +13,8 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.MemoryJournal;
 import io.raftd.storage.Identity;
-import io.raftd.storage.offline.LogRebuild;
-import io.raftd.storage.offline.LogRebuild.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +25,6 @@ public final class SimNode {
     /** The mean duration of a job on a healthy disk, in nanoseconds. */
     public static final long DISK_LATENCY = 300_000;
 
-    private static final Pattern DAMAGE_MESSAGE = Pattern.compile("\\S+: offset \\d+: .+; .+");
     private static final long RESTART = 300 * SimPlan.MILLISECOND;
 
     private final Simulator world;
@@ -37,6 +32,7 @@ public final class SimNode {
     private final NodeOptions.Listed listed;
     private final SeededRandom random;
     private final SimFiles files;
+    private SimDamage damage;
     private SimClock clock = new SimClock(0, 0);
     private double drift;
     private long wallOffsetMs;
@@ -46,21 +42,6 @@ public final class SimNode {
     /** The frozen clock reading while the machine is suspended, or null. */
     private @Nullable Long asleepAt;
 
-    /**
-     * A copy of the files from before damage was injected, or null if there is nothing to restore.
-     */
-    private @Nullable SortedMap<String, byte[]> good;
-
-    /** Whether the log was dropped and has not been rebuilt yet. */
-    private boolean withoutLog;
-
-    /** Whether to restore the files immediately if the node refuses to start. */
-    private boolean restoreOnRefusal;
-
-    /** Whether the process has said that it stops for entries which it has lost. */
-    private boolean abandonedLog;
-
-    private boolean refused;
     private boolean joined;
     private boolean lost;
     /** Whether the data directory records that the replica was removed from the cluster. */
@@ -78,9 +59,6 @@ public final class SimNode {
     private boolean diskHung;
     private boolean autopilot;
 
-    /** Whether the files are damaged, although the process has started on them. */
-    private boolean awaitsRebuild;
-
     private MemoryJournal journal = new MemoryJournal();
     private @Nullable NodeStatus lastStatus;
     private Runnable died = () -> {};
@@ -93,6 +71,7 @@ public final class SimNode {
         this.address = listed.address();
         this.random = world.random().fork(listed.node());
         this.files = new SimFiles(random.fork("files"), world.crashPoints());
+        damage = new SimDamage(world, this, files);
     }
 
     public String id() {
@@ -131,20 +110,6 @@ public final class SimNode {
 
     public boolean hasAutopilot() {
         return autopilot;
-    }
-
-    /** Records that the node has given its log up, by itself or by an operator's command. */
-    void gaveLogUp() {
-        note("has given its log up");
-        withoutLog = true;
-        refused = false;
-        awaitsRebuild = false;
-        world.coordination().history().excuse();
-    }
-
-    void abandonedLog() {
-        gaveLogUp();
-        abandonedLog = true;
     }
 
     /** Sets the limit on the state for later processes. Null stands for the cluster's usual one. */
@@ -199,11 +164,8 @@ public final class SimNode {
         return diskHung;
     }
 
-    /**
-     * Returns whether the node has refused to start on damaged files, or waits for their rebuild.
-     */
-    public boolean isDamaged() {
-        return refused || awaitsRebuild;
+    public SimDamage damage() {
+        return damage;
     }
 
     SimClock clock() {
@@ -309,11 +271,8 @@ public final class SimNode {
         files.wipe();
         journal = new MemoryJournal();
         lastStatus = null;
-        good = null;
+        damage = new SimDamage(world, this, files);
         lost = true;
-        withoutLog = false;
-        refused = false;
-        awaitsRebuild = false;
         retired = false;
         whenLost.run();
         start();
@@ -351,7 +310,7 @@ public final class SimNode {
         Violation.unless(process == null, "%s is already running", id());
         paused = false;
         asleepAt = null;
-        abandonedLog = false;
+        damage.starting();
         files.takeFailed();
         try {
             if (release == MixedReleases.OLD && mustBeNew()) {
@@ -366,11 +325,10 @@ public final class SimNode {
             died();
             return;
         }
-        awaitsRebuild = process.recovered().damage() != null;
-        good = awaitsRebuild ? good : null;
+        damage.started(process.recovered());
         note("starts: " + process.recovered().hardState() + ", log up to "
                 + process.recovered().log().lastIndex());
-        process.scheduleTurn();
+        process.start();
         if (diskHung) {
             hangDisk(true);
         }
@@ -433,76 +391,9 @@ public final class SimNode {
      * damaged files.
      */
     public void startIfDown() {
-        if (process == null && !refused && !retired) {
+        if (process == null && !damage.hasRefused() && !retired) {
             start();
         }
-    }
-
-    /** Starts the process on damaged files. {@code before} holds the undamaged files. */
-    void startDamaged(SortedMap<String, byte[]> before) {
-        world.coordination().history().excuse();
-        good = before;
-        restoreOnRefusal = false;
-        startIfDown();
-    }
-
-    /**
-     * Restores the undamaged files and restarts the process. Both steps wait until the process has
-     * refused to start on the damaged files.
-     */
-    void restore(SortedMap<String, byte[]> before) {
-        if (good == before) {
-            restoreOnRefusal = true;
-            if (refused) {
-                restoreFiles(before);
-            }
-        }
-    }
-
-    private void restoreFiles(SortedMap<String, byte[]> before) {
-        note("has its files again");
-        files.replace(before);
-        refused = false;
-        start();
-    }
-
-    /**
-     * Drops a damaged log, as {@code raftctl log rebuild} does. The first attempt may crash and be
-     * repeated. Returns false, without changes, if a rebuild is unnecessary or impossible.
-     */
-    public boolean dropLog(ReplicaId self, SeededRandom by) {
-        files.cancelCrash();
-        if (by.withProbability(0.3)) {
-            files.killAfter(by.below(12));
-        }
-        boolean begun = LogRebuild.find(files).verdict() == Verdict.READY;
-        if (begun) {
-            try {
-                LogRebuild.find(files).run(files);
-            } catch (SimFiles.Killed cutShort) {
-                note("dies while its log is dropped");
-                files.cancelCrash();
-                files.losePower();
-                LogRebuild again = LogRebuild.find(files);
-                if (again.verdict() == Verdict.READY) {
-                    again.run(files);
-                }
-            }
-            gaveLogUp();
-            world.invariants().watch(self).durableState().dropLog();
-        }
-        files.cancelCrash();
-        return begun;
-    }
-
-    /** Returns whether the log was dropped and has not been rebuilt yet. */
-    public boolean isWithoutLog() {
-        return withoutLog;
-    }
-
-    /** Records that the node has a complete log. */
-    public void hasLog() {
-        withoutLog = false;
     }
 
     /** Sets the action to run when the process hits an injected crash in a file operation. */
@@ -693,20 +584,11 @@ public final class SimNode {
             retired = true;
             return;
         }
-        if (good != null && failure.kind() != StorageFailure.Kind.FAILED) {
-            refused = true;
-            Violation.unless(
-                    DAMAGE_MESSAGE.matcher(String.valueOf(failure.getMessage())).lookingAt(),
-                    "the error of %s must name the file, offset, reason and remedy: %s",
-                    id(),
-                    failure);
-            if (restoreOnRefusal) {
-                restoreFiles(good);
-            }
+        if (damage.explains(failure)) {
             return;
         }
         Violation.unless(
-                (files.takeFailed() || abandonedLog)
+                (files.takeFailed() || damage.hasAbandonedLog())
                         && failure.kind() == StorageFailure.Kind.FAILED,
                 "%s stops without a disk fault: %s",
                 id(),

@@ -2,11 +2,13 @@ package io.raftd.sim;
 
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
-import io.raftd.node.port.Transport;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.Packet;
+import io.raftd.transport.PeerNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A receiver's committed configuration may list the sender as removed from the cluster. The
  * receiver then notifies the sender of the removal, as the real handshake does.
  */
-final class SimWire implements Transport {
+final class SimWire implements PeerNetwork {
     private final Simulator world;
     private final SimNode from;
     private final List<Runnable> unflushed = new ArrayList<>();
@@ -169,6 +171,42 @@ final class SimWire implements Transport {
     @Override
     public @Nullable String moved(ReplicaId replica, String address) {
         return links().moved(replica, address);
+    }
+
+    @Override
+    public Map<Member, String> problems() {
+        return links == null ? Map.of() : links.problems();
+    }
+
+    @Override
+    public List<Member> elsewhere() {
+        return links == null ? List.of() : links.elsewhere();
+    }
+
+    /** The simulator does not time its links. */
+    @Override
+    public Map<ReplicaId, Long> roundTripsUs() {
+        return Map.of();
+    }
+
+    /** An empty node was started with all other nodes in {@code --join}. */
+    @Override
+    public List<Joiner> waitingToJoin() {
+        return world.nodes().stream()
+                .filter(node -> node != from
+                        && node.status() != null
+                        && node.status().cluster() == null
+                        && !node.damage().isDamaged()
+                        && !node.isPaused()
+                        && !world.network().isCut(node.endpoint(), from.endpoint()))
+                .map(node -> Joiner.newBuilder()
+                        .setNode(node.id())
+                        .setDisk(Uuids.bytes(node.status().self().disk()))
+                        .setAddress(node.address())
+                        .setFeatureLevel(node.release())
+                        .setMaxStateBytes(node.budget().maxBytes())
+                        .build())
+                .toList();
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.archive.Retention;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -224,8 +226,18 @@ public final class Simulator {
         return plan.settings();
     }
 
+    /** Draws the archive of a run with faults. The others have the daemon's default. */
     DataDirectory.Options storageOptions() {
-        return new DataDirectory.Options(plan.segmentSize());
+        Retention day = new Retention(Duration.ofHours(24), 0);
+        List<Retention> choices = List.of(
+                day,
+                day,
+                new Retention(Duration.ofSeconds(5), 0),
+                new Retention(day.time(), 3 * plan.segmentSize()),
+                Retention.NONE);
+        return new DataDirectory.Options(
+                plan.segmentSize(),
+                plan.duration() == 0 ? day : random.fork("archive").pick(choices));
     }
 
     long inboxBytes() {
@@ -292,7 +304,7 @@ public final class Simulator {
      */
     boolean mayLose(SimNode node) {
         long others = nodes.stream()
-                .filter(n -> n != node && (n.isLost() || n.isWithoutLog()))
+                .filter(n -> n != node && (n.isLost() || n.damage().isWithoutLog()))
                 .count();
         return others < (size() - 1) / 2
                 && nodes.stream().allMatch(SimNode::hasJoined)
@@ -304,7 +316,8 @@ public final class Simulator {
      * shrink the cluster, because a delayed reply can make a wiped replica appear alive.
      */
     boolean isWhole() {
-        return nodes.stream().allMatch(n -> n.hasJoined() && !n.isLost() && !n.isWithoutLog());
+        return nodes.stream()
+                .allMatch(n -> n.hasJoined() && !n.isLost() && !n.damage().isWithoutLog());
     }
 
     /**
@@ -323,7 +336,7 @@ public final class Simulator {
     }
 
     private boolean hasLog(ReplicaId replica, NodeStatus without) {
-        return !replica.equals(without.self()) && !node(replica.node()).isWithoutLog();
+        return !replica.equals(without.self()) && !node(replica.node()).damage().isWithoutLog();
     }
 
     /** An action on the endpoint numbers of two nodes. */
@@ -589,7 +602,7 @@ public final class Simulator {
                     && members()
                             .allMatch(node -> applied(node) == applied(leader)
                                     && applied(node) == invariants.committedIndex()
-                                    && !node.isWithoutLog());
+                                    && !node.damage().isWithoutLog());
         });
     }
 

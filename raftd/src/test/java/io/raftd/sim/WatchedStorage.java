@@ -52,7 +52,7 @@ record WatchedStorage(
     @Override
     public RecoveredState rebuild() {
         durableState.dropLog();
-        machine.gaveLogUp();
+        machine.damage().gaveLogUp();
         RecoveredState empty = storage.rebuild();
         durableState.recovered(empty, List.of());
         return empty;
@@ -102,7 +102,7 @@ record WatchedStorage(
     @Override
     public StorageFailure abandonLog(Configuration configuration, String loss) {
         durableState.dropLog();
-        machine.abandonedLog();
+        machine.damage().abandonedLog();
         return storage.abandonLog(configuration, loss);
     }
 

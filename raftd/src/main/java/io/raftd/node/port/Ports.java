@@ -42,4 +42,21 @@ public record Ports(
     public void attach(StateMachine state) {
         state.runOn(worker(historyWrites), worker(historyReads));
     }
+
+    /** Returns these ports with wrappers in place of four of them. */
+    public Ports with(
+            Storage log, SnapshotStore store, StateMachine state, Consumer<Event> listener) {
+        return new Ports(
+                log,
+                store,
+                transport,
+                state,
+                disk,
+                background,
+                historyWrites,
+                historyReads,
+                completions,
+                ids,
+                listener);
+    }
 }

@@ -50,7 +50,7 @@ public final class ArchiveRequests {
     }
 
     /** Starts to prune the archive, unless that is under way. */
-    public void prune() {
+    public void prune(long wallTimeMs) {
         if (pruning) {
             return;
         }
@@ -58,7 +58,7 @@ public final class ArchiveRequests {
         thread.execute(() -> {
             try {
                 Archive.Usage before = archive.usage();
-                archive.prune(System.currentTimeMillis());
+                archive.prune(wallTimeMs);
                 warnOfShortage(before, archive.usage());
                 pruningFails = false;
             } catch (IOException | StorageFailure e) {

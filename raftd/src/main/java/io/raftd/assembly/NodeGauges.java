@@ -1,6 +1,5 @@
-package io.raftd;
+package io.raftd.assembly;
 
-import io.netty.util.concurrent.Ticker;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.node.port.Archive;
@@ -12,31 +11,31 @@ import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.security.NodeTls;
 import io.raftd.server.admin.Gauges;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.log.LogUsage;
 import io.raftd.trace.WriteTracer;
-import io.raftd.transport.PeerLinks;
+import io.raftd.transport.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts requests and leader changes, and supplies disk and network statistics for status reports.
  * This class is used on the event loop.
  */
-final class DaemonMetrics implements Gauges, Consumer<Event> {
+final class NodeGauges implements Gauges, Consumer<Event> {
     private final DataDirectory storage;
-    private final PeerLinks links;
+    private final PeerNetwork links;
     private final Histogram fsyncs;
-    private final @Nullable NodeTls tls;
+    private final @Nullable Supplier<TlsStatus> tls;
     private final WriteTracer tracer;
-    private final Ticker clock;
+    private final NodeHost clock;
     private final long startedAt;
     private final Rate served;
     private final Histogram writes = new Histogram(TimeUnit.SECONDS.toNanos(1));
@@ -46,25 +45,19 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     private long leaderChanges;
     private int servedInTurn;
 
-    /**
-     * {@code fsyncs} holds the durations of fsyncs of the log and of the stored term and vote, in
-     * ns.
-     */
-    DaemonMetrics(
+    NodeGauges(
             DataDirectory storage,
-            PeerLinks links,
-            Histogram fsyncs,
-            @Nullable NodeTls tls,
+            NodeResources resources,
             WriteTracer tracer,
             LongSupplier electionDeadline,
-            Ticker clock) {
+            NodeHost clock) {
         this.clock = clock;
         startedAt = clock.nanoTime();
         this.electionDeadline = electionDeadline;
         this.storage = storage;
-        this.links = links;
-        this.fsyncs = fsyncs;
-        this.tls = tls;
+        links = resources.network();
+        fsyncs = resources.fsyncs();
+        tls = resources.tls();
         this.tracer = tracer;
         served = new Rate(startedAt);
     }
@@ -114,7 +107,7 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
 
     @Override
     public long wallTimeMs() {
-        return System.currentTimeMillis();
+        return clock.wallTimeMs();
     }
 
     @Override
@@ -206,12 +199,12 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
 
     @Override
     public List<Joiner> joiners() {
-        return links.joiners().list();
+        return links.waitingToJoin();
     }
 
     @Override
     public @Nullable TlsStatus tls() {
-        return tls == null ? null : tls.status();
+        return tls == null ? null : tls.get();
     }
 
     @Override

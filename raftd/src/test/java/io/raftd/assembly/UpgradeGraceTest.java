@@ -1,20 +1,18 @@
-package io.raftd;
+package io.raftd.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.StateSize;
-import java.nio.file.Path;
+import io.raftd.storage.CrashableFiles;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the grace period after an upgrade. During this period, a node's state may exceed the
  * default size limit.
  */
 class UpgradeGraceTest {
-    @TempDir
-    Path directory;
+    private final CrashableFiles directory = new CrashableFiles();
 
     private UpgradeGrace start(boolean hasData) {
         return new UpgradeGrace(directory, hasData, Runnable::run);

@@ -1,13 +1,12 @@
-package io.raftd;
+package io.raftd.assembly;
 
-import io.netty.channel.EventLoop;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.text.WireText;
-import java.util.concurrent.TimeUnit;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * The sequence of a graceful stop: transfer leadership, let accepted writes finish, check the
  * files, and close. The first two waits have time limits. All methods run on the event loop.
  */
-final class Shutdown {
+public final class Shutdown {
     private static final Logger log = LoggerFactory.getLogger(Shutdown.class);
 
     private static final long TRANSFER_MS = 2000;
     private static final long DRAIN_MS = 1000;
 
-    /** The parts of the daemon that a shutdown stops. */
-    interface Parts {
+    /** The parts of a node that a shutdown stops. */
+    public interface Parts {
         void stopAccepting();
 
         /** Returns whether every accepted write has been answered. */
@@ -32,37 +31,30 @@ final class Shutdown {
     }
 
     private enum Phase {
-        RUNNING,
         TRANSFERRING_LEADERSHIP,
         DRAINING,
         CHECKING_FILES,
         CLOSED
     }
 
-    private final EventLoop loop;
     private final Node node;
-    private final NodeLoop nodeLoop;
+    private final NodeHost host;
     private final Parts parts;
-    private Phase phase = Phase.RUNNING;
+    private Phase phase = Phase.TRANSFERRING_LEADERSHIP;
 
-    Shutdown(EventLoop loop, Node node, NodeLoop nodeLoop, Parts parts) {
-        this.loop = loop;
+    Shutdown(Node node, NodeHost host, Parts parts) {
         this.node = node;
-        this.nodeLoop = nodeLoop;
+        this.host = host;
         this.parts = parts;
     }
 
-    /** Starts the sequence, unless it has been started already. */
     void begin() {
-        if (phase != Phase.RUNNING) {
-            return;
-        }
-        phase = Phase.TRANSFERRING_LEADERSHIP;
+
         log.info("stopping");
         parts.stopAccepting();
         if (leads()) {
-            nodeLoop.offer(new Input.TransferLeadership(null, new TransferReply()));
-            loop.schedule(this::drain, TRANSFER_MS, TimeUnit.MILLISECONDS);
+            host.offer(new Input.TransferLeadership(null, new TransferReply()));
+            host.schedule(this::drain, TRANSFER_MS);
         } else {
             drain();
         }
@@ -90,8 +82,8 @@ final class Shutdown {
     private void drain() {
         if (phase == Phase.TRANSFERRING_LEADERSHIP) {
             phase = Phase.DRAINING;
-            nodeLoop.request();
-            loop.schedule(this::checkFiles, DRAIN_MS, TimeUnit.MILLISECONDS);
+            host.requestTurn();
+            host.schedule(this::checkFiles, DRAIN_MS);
         }
     }
 
@@ -99,7 +91,7 @@ final class Shutdown {
         if (phase == Phase.DRAINING) {
             phase = Phase.CHECKING_FILES;
             node.checkFilesBeforeStop();
-            nodeLoop.request();
+            host.requestTurn();
         }
     }
 

@@ -1,12 +1,11 @@
-package io.raftd;
+package io.raftd.assembly;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.StateSize;
-import io.raftd.storage.file.OwnerOnly;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.FailStopFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,9 @@ import org.slf4j.LoggerFactory;
 final class UpgradeGrace {
     private static final Logger log = LoggerFactory.getLogger(UpgradeGrace.class);
 
-    private final Path ended;
+    private static final String ENDED = ".state-limited";
+
+    private final DataFiles directory;
     private final Executor background;
     private boolean active;
 
@@ -31,10 +32,10 @@ final class UpgradeGrace {
     private long replayTo = Long.MAX_VALUE;
 
     /** Starts the grace period if the directory has data but no marker file. */
-    UpgradeGrace(Path directory, boolean hasData, Executor background) {
-        this.ended = directory.resolve(".state-limited");
+    UpgradeGrace(DataFiles directory, boolean hasData, Executor background) {
+        this.directory = directory;
         this.background = background;
-        active = !Files.exists(ended);
+        active = new FailStopFiles(directory).stat(ENDED) == null;
         if (active && !hasData) {
             active = false;
             recordEnd();
@@ -57,12 +58,12 @@ final class UpgradeGrace {
     }
 
     private void recordEnd() {
-        try {
-            Files.createFile(ended, OwnerOnly.FILE);
+        try (DataFiles files = directory.forAnotherThread()) {
+            files.create(ENDED);
         } catch (IOException e) {
             log.warn(
                     "cannot create {}: {}; the next start tries again",
-                    ended,
+                    ENDED,
                     FileProblem.reason(e));
         }
     }

@@ -1,4 +1,4 @@
-package io.raftd;
+package io.raftd.assembly;
 
 import io.raftd.disk.SlowDiskDetector;
 import io.raftd.node.Node;

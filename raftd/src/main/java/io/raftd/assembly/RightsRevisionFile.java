@@ -1,10 +1,8 @@
-package io.raftd;
+package io.raftd.assembly;
 
-import io.raftd.files.AtomicFile;
-import io.raftd.files.FileProblem;
+import io.raftd.storage.file.DataFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,31 +14,26 @@ import org.slf4j.LoggerFactory;
 final class RightsRevisionFile {
     private static final Logger log = LoggerFactory.getLogger(RightsRevisionFile.class);
 
-    private final Path file;
+    private final HiddenFile file;
     private final Executor background;
 
-    RightsRevisionFile(Path directory, Executor background) {
-        file = directory.resolve(".rights-revision");
+    RightsRevisionFile(DataFiles directory, Executor background) {
+        file = new HiddenFile(directory, ".rights-revision");
         this.background = background;
     }
 
     /** Returns 0 if there is no file. If it is unreadable, no revision is recent enough. */
     long read() {
         try {
-            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
+            return Long.parseLong(Objects.requireNonNullElse(file.read(), "0").strip());
         } catch (IOException | NumberFormatException e) {
-            log.warn("cannot read {}: {}; passwords wait for a leader", file, e.getMessage());
+            log.warn(
+                    "cannot read {}: {}; passwords wait for a leader", file.name(), e.getMessage());
             return Long.MAX_VALUE;
         }
     }
 
     void save(long revision) {
-        background.execute(() -> {
-            try {
-                AtomicFile.replace(file, revision + "\n", "rw-------", true);
-            } catch (IOException e) {
-                log.warn("cannot write {}: {}", file, FileProblem.reason(e));
-            }
-        });
+        background.execute(() -> file.replace(revision + "\n"));
     }
 }

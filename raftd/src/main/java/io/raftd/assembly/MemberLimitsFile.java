@@ -1,12 +1,8 @@
-package io.raftd;
+package io.raftd.assembly;
 
-import io.raftd.files.AtomicFile;
-import io.raftd.files.FileProblem;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.file.DataFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,22 +19,23 @@ import org.slf4j.LoggerFactory;
 final class MemberLimitsFile {
     private static final Logger log = LoggerFactory.getLogger(MemberLimitsFile.class);
 
-    private final Path file;
+    private final HiddenFile file;
     private final Executor background;
     private final Map<UUID, Long> limits = new TreeMap<>();
 
-    MemberLimitsFile(Path directory, Executor background) {
-        file = directory.resolve(".member-limits");
+    MemberLimitsFile(DataFiles directory, Executor background) {
+        file = new HiddenFile(directory, ".member-limits");
         this.background = background;
         try {
-            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            for (String line :
+                    Objects.requireNonNullElse(file.read(), "").lines().toList()) {
                 String[] fields = line.split(" ", 2);
                 limits.put(UUID.fromString(fields[0]), Long.parseLong(fields[fields.length - 1]));
             }
         } catch (IOException | IllegalArgumentException e) {
             log.warn(
                     "cannot read {}: {}; each member reports its limit again",
-                    file,
+                    file.name(),
                     e.getMessage());
         }
     }
@@ -52,15 +49,7 @@ final class MemberLimitsFile {
         if (!Objects.equals(limits.put(member.disk(), bytes), bytes)) {
             StringBuilder text = new StringBuilder();
             limits.forEach((disk, limit) -> text.append(disk + " " + limit + "\n"));
-            background.execute(() -> save(text.toString()));
-        }
-    }
-
-    private void save(String text) {
-        try {
-            AtomicFile.replace(file, text, "rw-------", true);
-        } catch (IOException e) {
-            log.warn("cannot write {}: {}", file, FileProblem.reason(e));
+            background.execute(() -> file.replace(text.toString()));
         }
     }
 }

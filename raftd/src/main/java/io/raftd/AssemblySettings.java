@@ -1,0 +1,92 @@
+package io.raftd;
+
+import io.raftd.assembly.NodeSetup;
+import io.raftd.assembly.StoredData;
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.MemoryWarnings;
+import io.raftd.host.OpenFiles;
+import io.raftd.kv.StoreHeap;
+import io.raftd.kv.history.HistoryPolicy;
+import io.raftd.memory.MemoryPlan;
+import io.raftd.node.NodeOptions;
+import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.protocol.Endpoint;
+import io.raftd.raft.Settings;
+import io.raftd.server.RequestLimits;
+import io.raftd.storage.DataDirectory;
+import io.raftd.storage.archive.Retention;
+import io.raftd.text.Advice;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Derives the settings of a node's parts from the daemon's configuration and its heap. */
+final class AssemblySettings {
+    private static final Logger log = LoggerFactory.getLogger(AssemblySettings.class);
+
+    private AssemblySettings() {}
+
+    static StoredData.Options storage(DaemonConfig config, Executor flush) {
+        MemoryPlan memory = MemoryPlan.ofThisProcess();
+        return new StoredData.Options(
+                config.id(),
+                config.seeds().autopilot(),
+                new DataDirectory.Options(
+                        config.limits().segmentSize(),
+                        new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
+                StoreHeap.of(memory),
+                new StoredData.HistoryOptions(
+                        new HistoryPolicy(config.limits().history().toMillis()),
+                        memory.historyBuffer(),
+                        DiskPlan.HISTORY_FILE_BYTES,
+                        flush,
+                        log::warn),
+                UUID::randomUUID);
+    }
+
+    static NodeSetup setup(
+            DaemonConfig config, boolean member, String version, List<String> description) {
+        return new NodeSetup(
+                options(config, member),
+                config.leaderPriority(),
+                version,
+                new RequestLimits(config.limits().maxRequest(), config.limits().maxTxnOps()),
+                OpenFiles.shared().clients(),
+                config.timing().slowWrite(),
+                config.housekeeping(),
+                description,
+                MemoryWarnings.of(config));
+    }
+
+    private static Endpoint address(DaemonConfig config, boolean member) {
+        Advice mismatch = member ? null : config.bootstrapMismatch();
+        if (mismatch != null) {
+            log.warn("{}", mismatch);
+        }
+        return config.address(member);
+    }
+
+    private static NodeOptions options(DaemonConfig config, boolean member) {
+        MemoryPlan memory = MemoryPlan.ofThisProcess();
+        Settings settings = Settings.of(
+                config.timing().electionTimeout().toNanos(),
+                config.timing().heartbeat().toNanos(),
+                MemoryPlan.WINDOW,
+                memory.logCache());
+        return new NodeOptions(
+                address(config, member).toString(),
+                config.seeds().bootstrap(),
+                settings,
+                memory.pendingWrites(),
+                config.limits().snapshots(),
+                new PeerCapabilities(
+                        PeerCapabilities.THIS_RELEASE.featureLevel(),
+                        config.limits().state().maxBytes()),
+                config.limits().state(),
+                config.seeds().autopilot(),
+                config.seeds().join().stream().map(Endpoint::toString).toList());
+    }
+}

@@ -1,0 +1,26 @@
+package io.raftd.assembly;
+
+import io.raftd.node.NodeOptions;
+import io.raftd.protocol.wire.Status;
+import io.raftd.server.RequestLimits;
+import io.raftd.server.housekeeping.Housekeeping;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The settings of a {@link NodeAssembly}.
+ *
+ * @param slowWrite the duration above which a write counts as slow
+ * @param description the settings as lines of text, for a support bundle
+ */
+public record NodeSetup(
+        NodeOptions options,
+        int priority,
+        String version,
+        RequestLimits requests,
+        int maxClients,
+        Duration slowWrite,
+        Housekeeping.Options housekeeping,
+        List<String> description,
+        List<Status.Warning> memoryWarnings) {}

@@ -1,0 +1,23 @@
+package io.raftd.transport;
+
+import io.raftd.node.port.Transport;
+import io.raftd.protocol.wire.Joiner;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+
+import java.util.List;
+import java.util.Map;
+
+/** A transport that also describes its connections, for a node's status. */
+public interface PeerNetwork extends Transport {
+    /** Returns each peer that cannot be reached, at the address that is tried, with the reason. */
+    Map<Member, String> problems();
+
+    /** Returns the peers that announce another address than the configuration has. */
+    List<Member> elsewhere();
+
+    Map<ReplicaId, Long> roundTripsUs();
+
+    /** Returns the connected nodes that have no cluster. */
+    List<Joiner> waitingToJoin();
+}
