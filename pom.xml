@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.raftd</groupId>
   <artifactId>raftd-parent</artifactId>
-  <version>1.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>raftd-parent</name>
   <description>A Raft node daemon and its command line</description>
@@ -62,7 +62,7 @@
     <!-- Where the suite "upgrade" keeps the builds of the earlier releases. -->
     <released>${maven.multiModuleProjectDirectory}/target/released</released>
     <!-- The tags of the proofs that are suites of their own. -->
-    <long.proofs>etcd|gate|monitoring|packages|sizes|soak|storm|upgrade</long.proofs>
+    <long.proofs>etcd|gate|monitoring|mutants|packages|sizes|soak|upgrade</long.proofs>
     <!-- mvn verify runs the unit tests (*Test) without the tag "slow", and the tests with real processes (*IT) that
          have the tag "smoke". The suite "slow" runs the others. -->
     <unit.tags>!(slow | ${long.proofs})</unit.tags>
@@ -342,6 +342,27 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <!-- The version stands in .mvn/maven.config. An installed pom must have its value. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -407,9 +428,18 @@
       </activation>
       <properties>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <unit.tags>any() &amp; none()</unit.tags>
         <process.tags>!(${long.proofs})</process.tags>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn verify -Dsuite=TAG runs only the tests with that tag. See raftd/docs/testing.md. -->

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.raftd</groupId>
     <artifactId>raftd-parent</artifactId>
-    <version>1.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>raftd</artifactId>
   <name>raftd</name>

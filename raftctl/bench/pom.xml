@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.raftd</groupId>
   <artifactId>benchmarks</artifactId>
-  <version>1.1.0</version>
+  <version>${revision}</version>
   <description>Compares raftd with other systems. It is no part of the ordinary build, because those systems need other
     versions of Netty and protobuf.</description>
 
