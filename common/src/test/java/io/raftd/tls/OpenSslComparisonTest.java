@@ -3,6 +3,7 @@ package io.raftd.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Gives random chains to raftd and to {@code openssl verify}, and expects the same verdicts, apart
- * from the listed differences. {@code -Dchains.seed=N} and {@code -Dchains.count=N} try others.
+ * from the listed differences.
  */
 @Tag("slow")
 class OpenSslComparisonTest {
-    private static final long SEED = Long.getLong("chains.seed", 0);
-    private static final int COUNT = Integer.getInteger("chains.count", 400);
+    private static final long SEED = TestRun.seed(0);
+    private static final int COUNT = TestRun.scaled(400);
 
     /** Where raftd's verdict may differ from OpenSSL's, and why. */
     @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.

@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.Map;
 /**
  * Builds a transcript of commands and their output. Then compares that transcript with the expected
  * transcript, which is a file in {@code src/test/resources/transcripts}. Lines from standard error
- * start with {@code 2>}. Run the tests with {@code -Dgolden.update=true} to rewrite the files.
+ * start with {@code 2>}. Run the tests with {@code -Dupdate} to rewrite the files.
  */
 public final class GoldenTranscript {
     private final StringBuilder text = new StringBuilder();
@@ -56,7 +57,7 @@ public final class GoldenTranscript {
         Path directory = Path.of("src/test/resources/transcripts");
         Path file = directory.resolve(name + ".txt");
         try {
-            if (Boolean.getBoolean("golden.update")) {
+            if (TestRun.updates()) {
                 Files.createDirectories(directory);
                 Files.writeString(file, actual);
             }

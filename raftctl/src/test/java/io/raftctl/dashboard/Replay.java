@@ -11,6 +11,7 @@ import io.raftctl.dashboard.terminal.TextRenderer;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftctl.dashboard.ui.FakeActionRunner;
 import io.raftctl.house.Sources;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,15 +78,13 @@ final class Replay {
         return golden(RecordedScenes.directory(name).resolve(file + ".txt"), text);
     }
 
-    /** With {@code -Dgolden.update=true}, the test first rewrites the file. */
+    /** With {@code -Dupdate}, the test first rewrites the file. */
     static DynamicTest golden(Path file, String text) {
         return DynamicTest.dynamicTest(Sources.ROOT.relativize(file).toString(), () -> {
-            if (Boolean.getBoolean("golden.update")) {
+            if (TestRun.updates()) {
                 Files.writeString(file, text);
             }
-            assertThat(text)
-                    .as("%s; -Dgolden.update=true rewrites it", file)
-                    .isEqualTo(Files.readString(file));
+            assertThat(text).as("%s; -Dupdate rewrites it", file).isEqualTo(Files.readString(file));
         });
     }
 }

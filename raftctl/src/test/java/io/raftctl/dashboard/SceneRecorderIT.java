@@ -200,13 +200,13 @@ class SceneRecorderIT {
             }
         }
         index.save(name, REFRESH, polls);
-        System.setProperty("golden.update", "true");
+        System.setProperty("update", "true");
         try {
             for (DynamicTest screen : ScenesTest.screens(name)) {
                 screen.getExecutable().execute();
             }
         } finally {
-            System.clearProperty("golden.update");
+            System.clearProperty("update");
         }
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import io.raftd.cluster.ConcurrentClients;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,20 +18,24 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real nodes with the autopilot mend their cluster. No test runs a command that changes it. */
 class AutopilotIT {
+    private static final int ROUNDS = 12;
+
     @RegisterExtension
     private final SupervisedCluster cluster = new SupervisedCluster();
 
-    private final long seed = Long.getLong("autopilot.seed", new Random().nextInt());
+    private final long seed = TestRun.freshSeed();
     private final Random random = new Random(seed);
 
     private enum Fault {
@@ -69,6 +74,7 @@ class AutopilotIT {
     }
 
     @Test
+    @Tag("gate")
     void loneFounderThatLostItsDiskComesBackAndASecondClusterDoesNotGrow() throws IOException {
         cluster.found(1);
         cluster.prepare("n2", "n2");
@@ -124,17 +130,41 @@ class AutopilotIT {
                 .doesNotContain("member replace");
     }
 
-    /** {@code -Dautopilot.minutes=N} and {@code -Dautopilot.seed=N} choose another run. */
     @Test
     @Tag("gate")
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void fiveNodesMendThemselvesUnderLoad() throws IOException {
-        System.out.println("-Dautopilot.seed=" + seed);
+    void fiveNodesMendEachFaultUnderLoad() throws IOException {
         cluster.found(5);
-        Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("autopilot.minutes", 20)));
+        List<String> victims = new ArrayList<>(cluster.nodes());
+        Collections.shuffle(victims, random);
         try (ConcurrentClients load =
                 new ConcurrentClients(cluster::client, cluster.directory(), 3, seed)) {
-            while (Instant.now().isBefore(end)) {
+            for (Fault fault : Fault.values()) {
+                load.awaitMore(1000);
+                inject(fault, victims.remove(0));
+                awaitWhole();
+            }
+            load.finish();
+        }
+    }
+
+    static LongStream seeds() {
+        BooleanSupplier running = TestRun.during(Duration.ofMinutes(20));
+        return LongStream.iterate(
+                TestRun.freshSeed(), each -> running.getAsBoolean(), each -> each + 1);
+    }
+
+    /** Each cluster ends after its first back-off. The longer ones are left to the simulator. */
+    @Tag("soak")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void fiveNodesMendThemselvesUnderLoad(long own) throws IOException {
+        random.setSeed(own);
+
+        cluster.found(5);
+        try (ConcurrentClients load =
+                new ConcurrentClients(cluster::client, cluster.directory(), 3, seed)) {
+            boolean heldBack = false;
+            for (int i = 0; i < ROUNDS && !heldBack; i++) {
                 load.awaitMore(1000);
                 List<String> victims = new ArrayList<>(cluster.nodes());
                 Collections.shuffle(victims, random);
@@ -143,7 +173,7 @@ class AutopilotIT {
                     round.append(strike(id)).append(' ').append(id).append(", ");
                 }
                 Instant struck = Instant.now();
-                boolean heldBack = awaitWhole();
+                heldBack = awaitWhole();
                 System.out.println(round + "healthy after "
                         + Duration.between(struck, Instant.now()).toSeconds() + " s"
                         + (heldBack ? ", with a back-off" : ""));
@@ -159,14 +189,18 @@ class AutopilotIT {
             faults.add(Fault.MOVE);
         }
         for (Fault fault : faults) {
-            switch (fault) {
-                case KILL -> cluster.get(id).kill();
-                case WIPE -> cluster.wipe(id);
-                case DAMAGE -> cluster.damage(id, random);
-                case MOVE -> cluster.relocate(id, random);
-            }
+            inject(fault, id);
         }
         return faults;
+    }
+
+    private void inject(Fault fault, String id) throws IOException {
+        switch (fault) {
+            case KILL -> cluster.get(id).kill();
+            case WIPE -> cluster.wipe(id);
+            case DAMAGE -> cluster.damage(id, random);
+            case MOVE -> cluster.relocate(id, random);
+        }
     }
 
     /** Waits for a minute after the end of any back-off. Returns whether there was one. */
@@ -177,7 +211,7 @@ class AutopilotIT {
             if (!isHeldBack(status)) {
                 return heldBack;
             }
-            supervised(Duration.ofMinutes(30), each -> !isHeldBack(each));
+            supervised(Duration.ofMinutes(5), each -> !isHeldBack(each));
         }
     }
 

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs both programs with only busybox's tools, and without setsid, flock, infocmp and epoll. */
+@Tag("gate")
 class BusyboxIT {
     private static final String RAFTCTL = Launchers.ROOT + "/raftctl/bin/raftctl";
     private static final String LINK_TOOLS = """

@@ -1,5 +1,6 @@
 package io.raftctl.e2e;
 
+import io.raftd.testing.TestRun;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
  * lost.
  */
 class KillIT {
-    /** The number of kill rounds per test. Use {@code -Dkills=20} for a long run. */
-    private static final int KILLS = Integer.getInteger("kills", 3);
+    /** The number of kill rounds per test. */
+    private static final int KILLS = TestRun.scaled(3);
 
     @TempDir
     Path temp;

@@ -8,6 +8,7 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +167,7 @@ class KvWatchIT {
     private void survivesKills() throws IOException {
         List<String> expected = new ArrayList<>();
         Random random = new Random(1);
-        for (int round = 0; round < Integer.getInteger("watch.kills", 4); round++) {
+        for (int round = 0; round < TestRun.scaled(4); round++) {
             kv("txn --put k/a " + round + " --put k/b " + round);
             expected.addAll(List.of("put k/a " + round, "put k/b " + round));
             // In the first round, the command is still running when the next watch starts.

@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Goes back in time with real nodes, whose small segments make them compact their logs. */
 class PointInTimeIT {
     /** More than the 10,000 entries that a node keeps behind a snapshot. */
-    private static final int WRITES = Integer.getInteger("pointInTime.writes", 12_000);
+    private static final int WRITES = TestRun.scaled(12_000);
 
     @RegisterExtension
     final OperatedCluster cluster = new OperatedCluster("--segment-size", "64KiB");

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares {@code snapshot diff} with a model while clients write. The model replays their writes
  * on a sorted map, up to the revisions that the diff names. Its strings have a char for each byte.
  */
-@Tag("smoke")
 @Tag(Sample.TAG)
+@Tag("gate")
 class SnapshotDiffModelIT {
     private static final String LETTERS = "\0 az\u0080\u00ff";
     private static final List<String> PREFIXES = List.of("", "a", " ");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,10 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * from a snapshot.
  */
 class SnapshotIT {
-    /**
-     * How many times the single-node test kills its node. Use {@code -Dkills=20} for a long run.
-     */
-    private static final int KILLS = Integer.getInteger("kills", 3);
+    /** How many times the single-node test kills its node. */
+    private static final int KILLS = TestRun.scaled(3);
 
     private static final int CORRUPT = 65;
 

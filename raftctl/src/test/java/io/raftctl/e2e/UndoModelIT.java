@@ -9,6 +9,7 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+import io.raftd.testing.TestRun;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ class UndoModelIT {
     void agreesWithTheModel() {
         cluster.bootstrap(1);
         cluster.awaitHealthy();
-        for (int seed = 1; seed <= Integer.getInteger("undo.seeds", 6); seed++) {
+        for (int seed = 1; seed <= TestRun.scaled(6); seed++) {
             check(seed);
         }
     }

@@ -11,6 +11,7 @@ import io.raftctl.offline.DamageException;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyValue;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -160,11 +161,11 @@ class EtcdSnapshotTest {
     /** Without a checksum, damage may go unnoticed. But it causes no other kind of exception. */
     @Test
     void randomDamageIsRefusedOrHarmless() {
-        Random random = new Random(Long.getLong("fuzz.seed", 1));
+        Random random = new Random(TestRun.seed(1));
         byte[] backup = sample.backup();
         byte[] file = sample.file();
         int refused = 0;
-        int rounds = Integer.getInteger("fuzz.rounds", 1500);
+        int rounds = TestRun.scaled(1500);
         for (int round = 0; round < rounds; round++) {
             byte[] original = round % 10 == 0 ? backup : file;
             byte[] changed = damage(original, random);

@@ -48,6 +48,7 @@ import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -60,6 +61,7 @@ import org.junit.jupiter.api.TestFactory;
  * packages below it. There are four more layers: each of the two root packages, {@link #TIMELINE}
  * and {@link #DASHBOARD_UI}. A verb package implements subcommands of raftctl.
  */
+@Tag("slow")
 class LayeringTest {
     private static final String RAFT = "io.raftd.raft";
     private static final String NODE = "io.raftd.node";

@@ -3,6 +3,7 @@ package io.raftctl.monitoring;
 import static java.util.Objects.requireNonNull;
 
 import io.raftctl.e2e.Launchers;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,13 +60,12 @@ public final class AlertRecording {
     }
 
     /**
-     * Writes the rule test and runs it. With {@code -Dalerts.update=true}, the new test replaces
-     * the checked-in test.
+     * Writes the rule test and runs it. With {@code -Dupdate}, the new test replaces the checked-in
+     * test.
      */
     public void check(String fault) throws IOException {
-        Path directory = Boolean.getBoolean("alerts.update")
-                ? DIRECTORY
-                : Launchers.ROOT.resolve("raftctl/target/alerts");
+        Path directory =
+                TestRun.updates() ? DIRECTORY : Launchers.ROOT.resolve("raftctl/target/alerts");
         StringBuilder yaml = new StringBuilder("# Recorded by AlertFaultsIT. Do not edit.\n")
                 .append("rule_files: [" + directory.relativize(AlertRules.FILE) + "]\n")
                 .append("tests:\n  - interval: 1m\n    promql_expr_test:\n")

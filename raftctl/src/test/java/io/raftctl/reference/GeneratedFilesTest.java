@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.raftctl.house.Sources;
 import io.raftd.config.DaemonFacts;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GeneratedFilesTest {
     /** The command that regenerates the files. Review the resulting diff before committing. */
-    private static final String COMMAND = "mvn -q -B -pl raftctl -am test"
-            + " -Dtest=GeneratedFilesTest"
-            + " -Dgenerated.update=true";
+    private static final String COMMAND =
+            "mvn -q -B -pl raftctl -am test" + " -Dtest=GeneratedFilesTest" + " -Dupdate";
 
     @TestFactory
     Stream<DynamicTest> checkedInFilesAreUpToDate() {
@@ -35,7 +35,7 @@ class GeneratedFilesTest {
 
     private static void check(Path path, String content) throws IOException {
         Path file = Sources.ROOT.resolve(path);
-        if (Boolean.getBoolean("generated.update")) {
+        if (TestRun.updates()) {
             Files.createDirectories(file.resolve("..").normalize());
             Files.writeString(file, content);
         }

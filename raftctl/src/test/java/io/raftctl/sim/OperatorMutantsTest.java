@@ -26,7 +26,7 @@ class OperatorMutantsTest {
         assertThat(directory).isNotEmptyDirectory();
     }
 
-    @Tag("gate")
+    @Tag("mutants")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("io.raftd.mutants.Mutant#selected")

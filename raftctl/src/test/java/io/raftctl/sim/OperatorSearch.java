@@ -10,7 +10,7 @@ class OperatorSearch {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void runsSeedsUntilOneFails() {
-        for (long seed = 1; seed <= OperatorTest.GATE_SEEDS; seed++) {
+        for (long seed = 1; seed <= OperatorTest.SOAK_SEEDS; seed++) {
             try {
                 new OperatedRun(seed, 1).run();
             } catch (Violation violation) {

@@ -2,11 +2,14 @@ package io.raftctl.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.Sample;
 import io.raftd.sim.Violation;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,30 +23,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs seeds of the simulated operator. {@code -Doperator.seeds=N} and {@code -Doperator.from=N}
- * choose others. The timeline of each seed that fails goes to {@code target/operator}.
+ * Runs seeds of the simulated operator. {@code -Dseed=N -Dscale=0} runs one. The timeline of each
+ * seed that fails goes to {@code target/operator}.
  */
 class OperatorTest {
-    static final int GATE_SEEDS = 5000;
+    static final int SOAK_SEEDS = 5000;
 
-    private static final int UNATTENDED_GATE_SEEDS = 500;
-    private static final long FROM = Long.getLong("operator.from", 1);
+    private static final int UNATTENDED_SOAK_SEEDS = 500;
+    private static final int BATCH = 100;
     private static final Path REPORTS = Path.of("target", "operator");
     private static final int REPORTED_LINES = 100_000;
 
     @Test
+    @Tag(Sample.TAG)
     void promisesHold() {
-        run(FROM, Integer.getInteger("operator.seeds", 20), OperatorTest::operated);
+        run(TestRun.seed(1), TestRun.scaled(Sample.of(4, 20)), OperatorTest::operated);
     }
 
     @Test
     void clusterMendsItself() {
-        run(FROM, Integer.getInteger("operator.seeds", 4), OperatorTest::unattended);
+        run(TestRun.seed(1), TestRun.scaled(4), OperatorTest::unattended);
     }
 
     @Test
     void withoutAMajorityOfDisksNothingIsFoundedOrReplaced() {
-        run(FROM, Integer.getInteger("operator.seeds", 4), seed -> {
+        run(TestRun.seed(1), TestRun.scaled(4), seed -> {
             new UnattendedRun(seed, REPORTED_LINES).loseMajority();
             return Set.of();
         });
@@ -52,8 +56,8 @@ class OperatorTest {
     @Test
     @Tag("gate")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void clusterMendsItselfForManySeeds() {
-        assertThat(run(1, UNATTENDED_GATE_SEEDS, OperatorTest::unattended))
+    void clusterMendsItselfOfEveryTrouble() {
+        assertThat(run(TestRun.seed(1), BATCH, OperatorTest::unattended))
                 .contains(Troubles.Kind.CRASH, Troubles.Kind.WIPE, Troubles.Kind.DAMAGE);
     }
 
@@ -68,8 +72,26 @@ class OperatorTest {
     @Test
     @Tag("gate")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void promisesHoldInEveryTrouble() {
+        Set<Troubles.Kind> missing = EnumSet.allOf(Troubles.Kind.class);
+        for (int done = 0; done < SOAK_SEEDS && !missing.isEmpty(); done += BATCH) {
+            missing.removeAll(run(TestRun.seed(1) + done, BATCH, OperatorTest::operated));
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
     void promisesHoldForManySeeds() {
-        assertThat(run(1, GATE_SEEDS, OperatorTest::operated)).contains(Troubles.Kind.values());
+        run(TestRun.freshSeed(), TestRun.scaled(SOAK_SEEDS), OperatorTest::operated);
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void clusterMendsItselfForManySeeds() {
+        run(TestRun.freshSeed(), TestRun.scaled(UNATTENDED_SOAK_SEEDS), OperatorTest::unattended);
     }
 
     private static Set<Troubles.Kind> run(

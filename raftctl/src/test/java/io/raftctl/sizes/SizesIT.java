@@ -3,6 +3,7 @@ package io.raftctl.sizes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.Launchers;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sizes")
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class SizesIT {
-    private static final int KEYS = Integer.getInteger("sizes.keys", 1_000_000);
+    private static final int KEYS = TestRun.scaled(1_000_000);
     private static final Path CHECKOUT = Path.of(
                     System.getProperty("sizes.checkout", Launchers.ROOT.toString()))
             .toAbsolutePath();

@@ -3,6 +3,7 @@ package io.raftctl.storm;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.fixture.LiveCluster;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,23 +25,33 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link ShapeSteps} in a random order. No node may end, the disks must stay in proportion to the
  * data, and all nodes must reach the same state. A round that fails keeps its files.
  */
-@Tag("storm")
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 class ShapesIT {
-    private static final long SECONDS = Long.getLong("shapes.seconds", 1800);
-    private static final long SEED = Long.getLong("shapes.seed", 1);
+
     private static final Path CHECKOUT =
             Path.of(System.getProperty("shapes.checkout", Launchers.ROOT.toString()));
 
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
     @Test
-    void noShapeOfDataEndsANode(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
-            throws IOException {
-        long end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-        for (long seed = SEED; seed == SEED || System.nanoTime() - end < 0; seed++) {
+    @Tag("gate")
+    void noStepEndsANode() throws IOException {
+        runRounds(TestRun.seed(1), () -> false);
+    }
+
+    @Test
+    @Tag("soak")
+    void noShapeOfDataEndsANode() throws IOException {
+        runRounds(TestRun.freshSeed(), TestRun.during(Duration.ofMinutes(30)));
+    }
+
+    private void runRounds(long first, BooleanSupplier goOn) throws IOException {
+        for (long seed = first; seed == first || goOn.getAsBoolean(); seed++) {
             // The first numbers of Random hardly differ between neighbouring seeds.
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Shape shape = Shape.draw(random);
-            String round = "-Dshapes.seed=" + seed + ", " + shape;
+            String round = "-Dseed=" + seed + ", " + shape;
             System.out.println(round);
             Path files = directory.resolve("round");
             try (var cluster =

@@ -19,6 +19,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.testing.TestRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,12 +46,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * then. No node may end, the leader must stay, a plain client must be served, and a lock must stay
  * with its holder.
  */
-@Tag("storm")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class StormIT {
-    private static final long SECONDS = Long.getLong("storm.seconds", 900);
-    private static final long SEED = Long.getLong("storm.seed", 1);
+
     static final String LOCK = "/v3lockpb.Lock/Lock";
+    private static final Duration LENGTH = Duration.ofMinutes(15);
     private static final int CLIENTS = 4;
     private static final int VALUE_BYTES = 64 << 10;
     private static final long ROUNDS_PER_PAUSE = 20;
@@ -81,9 +83,34 @@ class StormIT {
         return System.getProperty("storm.heaps", "128m").split(",", -1);
     }
 
+    @Tag("gate")
+    @ParameterizedTest
+    @MethodSource("heaps")
+    void noKindOfRequestHurtsTheCluster(String heap) throws Exception {
+        BooleanSupplier inTime = TestRun.during(LENGTH);
+        run(
+                heap,
+                TestRun.seed(1),
+                () -> inTime.getAsBoolean() && !missingSteps().isEmpty());
+    }
+
+    @Tag("soak")
     @ParameterizedTest
     @MethodSource("heaps")
     void noRequestHurtsTheCluster(String heap) throws Exception {
+        run(heap, TestRun.freshSeed(), TestRun.during(LENGTH));
+    }
+
+    /** In a small heap, the queued transactions cannot all fit: that is what they are for. */
+    private List<Storm.Step> missingSteps() {
+        return Stream.of(Storm.Step.values())
+                .filter(step -> outcomes.keySet().stream()
+                        .noneMatch(outcome -> outcome.startsWith(
+                                step + (step == Storm.Step.QUEUED_TRANSACTIONS ? ":" : ": ok"))))
+                .toList();
+    }
+
+    private void run(String heap, long seed, BooleanSupplier goOn) throws Exception {
         cluster.bootstrap(3, node -> node.setVariable("RAFTD_JAVA_OPTS", "-Xmx" + heap));
         List<LiveNode> daemons = cluster.nodes().stream().map(cluster::get).toList();
         daemons.forEach(node -> nodes.add(Endpoint.parse(node.address())));
@@ -102,7 +129,7 @@ class StormIT {
                 var rival = client.grpc().stream(LOCK, LockResponse.parser());
                 rival.send(lock(2));
                 rival.halfClose();
-                List<Future<?>> storms = startStorms();
+                List<Future<?>> storms = startStorms(seed, goOn);
                 for (long round = 1;
                         !calm.await(ROUND.toMillis(), TimeUnit.MILLISECONDS);
                         round++) {
@@ -128,10 +155,7 @@ class StormIT {
                 }
                 assertThat(plain.get(held.getKey(), false).ok()).isTrue();
             }
-            // In a small heap, the queued transactions cannot all fit: that is what they are for.
-            assertThat(Storm.Step.values())
-                    .filteredOn(step -> step != Storm.Step.QUEUED_TRANSACTIONS)
-                    .allMatch(step -> outcomes.containsKey(step + ": ok"));
+            assertThat(missingSteps()).isEmpty();
             assertThat(status(plain).getTerm()).isEqualTo(before.getTerm());
             assertThat(daemons).allMatch(LiveNode::isAlive);
         }
@@ -157,14 +181,13 @@ class StormIT {
                 .build();
     }
 
-    private List<Future<?>> startStorms() {
-        long end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
+    private List<Future<?>> startStorms(long seed, BooleanSupplier goOn) {
         List<Future<?>> storms = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
-            Storm storm = new Storm(nodes, new Random(SEED + i), outcomes);
+            Storm storm = new Storm(nodes, new Random(seed + i), outcomes);
             storms.add(threads.submit(() -> {
                 try {
-                    while (System.nanoTime() - end < 0) {
+                    while (goOn.getAsBoolean()) {
                         storm.step();
                     }
                 } finally {

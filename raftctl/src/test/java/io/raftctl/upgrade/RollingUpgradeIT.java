@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.TestRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 class RollingUpgradeIT {
     /** How often the cluster is upgraded and then downgraded again. */
-    private static final int ROUNDS = Integer.getInteger("upgrade.rounds", 3);
+    private static final int ROUNDS = TestRun.scaled(3);
 
     /**
      * The number of bytes that each client must print before the test takes its next step. This

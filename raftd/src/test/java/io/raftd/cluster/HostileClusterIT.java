@@ -1,8 +1,11 @@
 package io.raftd.cluster;
 
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,22 +33,31 @@ class HostileClusterIT {
 
     @Test
     void threeNodesSurviveRandomFaults() throws IOException {
-        SeededRun.of("hostile-3", run -> runWithFaults(run, 3, 30));
-    }
-
-    @Test
-    void fiveNodesSurviveRandomFaults() throws IOException {
-        SeededRun.of("hostile-5", run -> runWithFaults(run, 5, 30));
+        SeededRun.of("hostile-3", run -> runWithFaults(run, 3, done -> done.size() < 10));
     }
 
     @Tag("gate")
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void nodesSurviveFiveMinutesOfRandomFaults(int size) throws IOException {
-        SeededRun.of("hostile-long-" + size, run -> runWithFaults(run, size, 300));
+    void nodesSurviveEveryKindOfFault(int size) throws IOException {
+        SeededRun.of(
+                "hostile-all-" + size,
+                run -> runWithFaults(
+                        run, size, done -> done.size() < Nemesis.Fault.values().length));
     }
 
-    private static void runWithFaults(SeededRun run, int size, int seconds) throws Exception {
+    @Tag("soak")
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void nodesSurviveFiveMinutesOfRandomFaults(int size) throws IOException {
+        BooleanSupplier running = TestRun.during(Duration.ofMinutes(5));
+        SeededRun.of(
+                "hostile-long-" + size,
+                run -> runWithFaults(run, size, done -> running.getAsBoolean()));
+    }
+
+    private static void runWithFaults(SeededRun run, int size, Predicate<Set<Nemesis.Fault>> goOn)
+            throws Exception {
         try (RelayedCluster cluster = new RelayedCluster(run.directory(), size)) {
             cluster.launchAll();
             cluster.awaitReady();
@@ -53,8 +65,7 @@ class HostileClusterIT {
             try (ConcurrentClients load = new ConcurrentClients(
                     cluster::client, cluster.directory(), CLIENTS, run.seed())) {
                 Nemesis nemesis = new Nemesis(cluster, run.seed());
-                long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-                while (System.nanoTime() - end < 0) {
+                while (goOn.test(nemesis.done().keySet())) {
                     nemesis.step();
                     load.runFor(nemesis.pauseMs());
                 }

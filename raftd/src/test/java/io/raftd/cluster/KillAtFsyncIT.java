@@ -74,7 +74,19 @@ class KillAtFsyncIT {
     @Tag("gate")
     @Timeout(1800)
     void survivesKillAtEveryFsync() throws IOException {
-        for (int shard = 0; shard < BOOTSTRAP_POINTS.size(); shard++) {
+        killInClusters(3);
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(1800)
+    void survivesKillAtEveryFsyncOfEveryNode() throws IOException {
+        killInClusters(1);
+    }
+
+    /** A cluster tries three shards, one on each node, so a stride of 3 tries each point once. */
+    private static void killInClusters(int stride) throws IOException {
+        for (int shard = 0; shard < BOOTSTRAP_POINTS.size(); shard += stride) {
             int selected = shard;
             SeededRun.of(
                     "kill-at-fsync-" + shard, run -> kill(run, selected, RESTART_POINTS.size()));

@@ -3,6 +3,7 @@ package io.raftd.cluster;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,10 +33,10 @@ class PowerLossIT {
 
     @Case("S40/process")
     @Test
-    @Tag("gate")
+    @Tag("soak")
     @Timeout(1800)
     void acknowledgedWritesSurviveManyPowerLosses() throws IOException {
-        SeededRun.of("power-losses", run -> losePower(run, 50));
+        SeededRun.of("power-losses", run -> losePower(run, TestRun.scaled(50)));
     }
 
     private static void losePower(SeededRun run, int times) throws Exception {

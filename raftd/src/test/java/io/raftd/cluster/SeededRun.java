@@ -1,10 +1,11 @@
 package io.raftd.cluster;
 
+import io.raftd.testing.TestRun;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
@@ -18,10 +19,10 @@ record SeededRun(long seed, Path directory) {
         void run(SeededRun run) throws Exception;
     }
 
-    /** Runs the body with the seed from {@code -Dhostile.seed}, or with a random seed. */
+    /** Runs the body with the seed from {@code -Dseed}, or with a random seed. */
     static void of(String name, Body body) throws IOException {
-        long seed = Long.getLong("hostile.seed", ThreadLocalRandom.current().nextInt());
-        System.out.println(name + ": -Dhostile.seed=" + seed);
+        long seed = TestRun.freshSeed();
+        System.out.println(name + ": -Dseed=" + seed);
         SeededRun run = new SeededRun(seed, KEPT.resolve(name + "_" + seed));
         delete(run.directory);
         Files.createDirectories(run.directory);
@@ -29,7 +30,7 @@ record SeededRun(long seed, Path directory) {
             body.run(run);
         } catch (Throwable e) {
             throw new AssertionError(
-                    name + ", -Dhostile.seed=" + seed + ", kept in " + run.directory + ": " + e, e);
+                    name + ", -Dseed=" + seed + ", kept in " + run.directory + ": " + e, e);
         }
         delete(run.directory);
     }

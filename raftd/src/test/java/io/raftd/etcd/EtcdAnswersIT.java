@@ -8,12 +8,12 @@ import io.raftd.etcd.wire.StatusResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +53,7 @@ class EtcdAnswersIT {
     @Tag("etcd")
     void etcdGivesTheRecordedAnswers() throws Exception {
         AnswerLog log = recordedCalls(etcd());
-        if (Boolean.getBoolean("etcd.record")) {
+        if (TestRun.updates()) {
             Files.write(RECORDED, log.answers);
         }
         assertAnswers(log, Files.readAllLines(RECORDED));
@@ -63,9 +63,8 @@ class EtcdAnswersIT {
     @Tag("etcd")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void raftdAndEtcdAnswerRandomCallsAlike() throws Exception {
-        long seed = Long.getLong("etcd.seed", new Random().nextLong());
-        int steps = Integer.getInteger("etcd.calls", 100_000);
-        System.out.println("-Detcd.seed=" + seed + " -Detcd.calls=" + steps);
+        long seed = TestRun.freshSeed();
+        int steps = TestRun.scaled(100_000);
         RandomCalls ours = new RandomCalls(raftd(), seed);
         RandomCalls theirs = new RandomCalls(etcd(), seed);
         for (int i = 0; i < steps; i++) {
@@ -82,9 +81,8 @@ class EtcdAnswersIT {
     @Tag("etcd")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void raftdAndEtcdTreatRandomUsersAlike() throws Exception {
-        long seed = Long.getLong("etcd.seed", new Random().nextLong());
-        int steps = Integer.getInteger("etcd.calls", 100_000) / 5;
-        System.out.println("-Detcd.seed=" + seed + " -Detcd.calls=" + 5 * steps);
+        long seed = TestRun.freshSeed();
+        int steps = TestRun.scaled(100_000) / 5;
         RandomUsers ours = new RandomUsers(raftd(), seed);
         RandomUsers theirs = new RandomUsers(etcd(), seed);
         Set<String> errors = new TreeSet<>();

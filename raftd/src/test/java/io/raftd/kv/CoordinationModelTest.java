@@ -30,6 +30,7 @@ import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+import io.raftd.testing.TestRun;
 import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -84,7 +85,7 @@ class CoordinationModelTest {
         }
         apply(log.raise());
         model.raiseLevel();
-        for (int step = 0; step < Integer.getInteger("model.steps", 3000); step++) {
+        for (int step = 0; step < TestRun.scaled(3000); step++) {
             passTime(random);
             switch (random.nextInt(200)) {
                 case 0, 1 -> restore(draw.backup());

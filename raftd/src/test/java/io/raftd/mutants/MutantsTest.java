@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * seconds: {@code -Dmutants.budget} for a mutant that survived the first two stages, and
  * {@code -Dmutants.alone} for a mutant that is already killed.
  */
-@Tag("gate")
+@Tag("mutants")
 @Timeout(value = 1, unit = HOURS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MutantsTest {

@@ -141,7 +141,7 @@ final class TestWorker {
                 .filters(
                         includeClassNamePatterns(patterns(tests)),
                         excludePackageNames(ROOT + ".sim.campaign"),
-                        excludeTags("gate", "upgrade"))
+                        excludeTags("gate", "mutants", "soak", "upgrade"))
                 .build();
         LauncherFactory.create()
                 .execute(LauncherExecutionRequestBuilder.executionRequest(request)

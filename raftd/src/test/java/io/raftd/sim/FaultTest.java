@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.node.SnapshotPolicy;
+import io.raftd.testing.TestRun;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -41,7 +42,7 @@ class FaultTest {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
-    @Tag("slow")
+    @Tag("gate")
     void faultHasAnEffectAndClusterSurvives(Fault fault) {
         boolean hadEffect = LongStream.rangeClosed(1, 5)
                 .mapToObj(seed -> plan(seed).withFaults(EnumSet.of(fault)))
@@ -74,12 +75,11 @@ class FaultTest {
         assertThat(world.coordination().watchedChanges()).isGreaterThan(50);
     }
 
-    /** {@code -Dsim.heavy=N} runs N seeds. */
     @Case("S53")
     @Test
     @Tag("slow")
     void largeReadsDeletionsAndCrowdsStayWithinTheirBounds() {
-        List<HeavyClients> runs = LongStream.rangeClosed(1, Integer.getInteger("sim.heavy", 1))
+        List<HeavyClients> runs = LongStream.rangeClosed(1, TestRun.scaled(1))
                 .mapToObj(FaultTest::runHeavyClients)
                 .toList();
         assertThat(runs).anySatisfy(heavy -> {

@@ -19,6 +19,7 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message;
+import io.raftd.testing.TestRun;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.LongStream;
@@ -56,7 +57,7 @@ class LostFilesScenarioTest {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("lost.seeds", 12));
+        return LongStream.rangeClosed(1, TestRun.scaled(12));
     }
 
     @Case("S60")

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
  * existing state. If a crash or a full disk interrupts this work, no node may start with the
  * partial data.
  */
+@Tag("slow")
 class RestoredClusterTest {
     private static final UUID FRESH = new UUID(0xAAAA, 0xBBBB);
     private static final ReplicaId SELF = new ReplicaId("n1", new UUID(9, 9));

@@ -13,6 +13,7 @@ import io.raftctl.house.Sources;
 import io.raftctl.lock.LockOwner;
 import io.raftctl.lock.LockQueue;
 import io.raftctl.lock.LockSurvey;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class GoldenTest {
 
     /** The command that regenerates the golden files. Review the changes before committing them. */
     private static final String COMMAND = "mvn -q -B -pl raftctl -am test -Dtest=GoldenTest"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.update=true";
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dupdate";
 
     private static final List<String> VIEWS =
             List.of("overview", "elections", "network", "log", "events", "speed");
@@ -73,7 +74,7 @@ class GoldenTest {
     private static void check(String name, TestScreen screen) throws IOException {
         Path file = DIRECTORY.resolve(name + ".txt");
         String text = screen.text();
-        if (Boolean.getBoolean("golden.update")) {
+        if (TestRun.updates()) {
             Files.createDirectories(DIRECTORY);
             Files.writeString(file, text);
         }

@@ -79,7 +79,7 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
         String faults = plan.faults().equals(drawn.faults())
                 ? ""
                 : " -Dsim.faults=" + plan.faults().stream().map(Fault::name).collect(joining(","));
-        return "mvn test -Dtest=SimulationTest#invariantsHoldUnderFaults -Dsim.seed=" + plan.seed()
+        return "mvn test -Dtest=SimulationTest#invariantsHoldUnderFaults -Dseed=" + plan.seed()
                 + faults;
     }
 

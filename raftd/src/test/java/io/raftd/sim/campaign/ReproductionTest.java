@@ -38,7 +38,7 @@ class ReproductionTest {
         assertThat(shrunk.plan().faults()).isEqualTo(CULPRITS);
         assertThat(error)
                 .hasMessageContaining("two leaders")
-                .hasMessageContaining("-Dsim.seed=7 -Dsim.faults=KILL,HALT")
+                .hasMessageContaining("-Dseed=7 -Dsim.faults=KILL,HALT")
                 .hasMessageContaining(directory.resolve("seed-7.txt").toString());
         assertThat(Files.readString(directory.resolve("seed-7.txt")))
                 .contains("two leaders")
@@ -53,7 +53,7 @@ class ReproductionTest {
         Reproduction same = Reproduction.of(plan, p -> always);
 
         assertThat(same.plan()).isEqualTo(plan);
-        assertThat(same.command()).endsWith("-Dsim.seed=9");
+        assertThat(same.command()).endsWith("-Dseed=9");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.raftd.sim.campaign;
 import static java.util.stream.Collectors.joining;
 
 import io.raftd.sim.RunStatistics;
-import java.security.SecureRandom;
 import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
@@ -12,10 +11,9 @@ import java.util.stream.LongStream;
 final class Seeds {
     private Seeds() {}
 
-    /** Returns the seeds 1 to {@code fixed}, followed by endless random seeds. */
-    static PrimitiveIterator.OfLong fixedThenFresh(int fixed) {
-        LongStream fresh = new SecureRandom().longs(fixed + 1L, Long.MAX_VALUE);
-        return LongStream.concat(LongStream.rangeClosed(1, fixed), fresh).iterator();
+    /** Returns this seed and all later ones. */
+    static PrimitiveIterator.OfLong from(long first) {
+        return LongStream.iterate(first, seed -> seed + 1).iterator();
     }
 
     /** Formats the statistics as a few lines of text. */

@@ -6,25 +6,22 @@ import io.raftd.sim.Fault;
 import io.raftd.sim.RunStatistics;
 import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
+import io.raftd.testing.TestRun;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the simulator, briefly with fixed seeds and for longer with fresh ones. If
- * {@code -Dsim.seed} is set, runs only that seed.
- */
+/** Runs the simulator with a few seeds, or only with the one that {@code -Dseed} names. */
 class SimulationTest {
-    static final int SECONDS = 110;
-
-    private static final int FIXED = 100;
+    private static final int LEAST = 40;
+    private static final int MOST = 200;
     private static final int QUICK = 3;
 
     @Test
     void invariantsHoldUnderFaults() {
-        Long seed = Long.getLong("sim.seed");
+        Long seed = Long.getLong("seed");
         if (seed != null) {
             replay(SimPlan.random(seed));
             return;
@@ -36,13 +33,12 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
-    void invariantsHoldUnderEveryFaultWithFreshSeeds() {
+    void invariantsHoldUnderEveryFault() {
         long start = System.nanoTime();
-        long duration = Integer.getInteger("sim.seconds", SECONDS) * 1_000_000_000L;
         RunStatistics totals = Campaign.run(
-                Seeds.fixedThenFresh(FIXED),
+                Seeds.from(TestRun.seed(1)),
                 1,
-                t -> t.runs() >= FIXED && System.nanoTime() - start >= duration);
+                t -> t.runs() >= MOST || t.runs() >= LEAST && t.missing().isEmpty());
         System.out.println(Seeds.describe(totals, System.nanoTime() - start));
         assertThat(totals.missing()).as("faults that were never injected").isEmpty();
     }

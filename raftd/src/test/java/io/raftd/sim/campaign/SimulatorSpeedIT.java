@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Measures the speed of the simulator for the report of the release gate. */
-@Tag("gate")
+/** Measures the speed of the simulator. */
+@Tag("soak")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class SimulatorSpeedIT {
 
