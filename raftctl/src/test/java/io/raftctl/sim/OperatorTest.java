@@ -41,6 +41,7 @@ class OperatorTest {
     }
 
     @Test
+    @Tag("slow")
     void clusterMendsItself() {
         run(TestRun.seed(1), TestRun.scaled(4), OperatorTest::unattended);
     }
@@ -57,7 +58,7 @@ class OperatorTest {
     @Tag("gate")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void clusterMendsItselfOfEveryTrouble() {
-        assertThat(run(TestRun.seed(1), BATCH, OperatorTest::unattended))
+        assertThat(run(TestRun.seed(1), TestRun.scaled(20), OperatorTest::unattended))
                 .contains(Troubles.Kind.CRASH, Troubles.Kind.WIPE, Troubles.Kind.DAMAGE);
     }
 

@@ -119,7 +119,7 @@ class MutantsTest {
     private Row run(Mutant mutant) throws Exception {
         mutant.compileTo(classes(mutant));
         Verdict killed = test("named", mutant, mutant.killers());
-        if (killed.failed() == null) {
+        if (killed.failed() == null && BUDGET > 0) {
             controlOnce("others", OTHERS);
             killed = killed.then(test("others", mutant, OTHERS));
         }
