@@ -50,7 +50,7 @@ run_steps() {
     [[ " $* " != *" ${beside[0]} "* || " $* " != *" ${beside[1]} "* ]] || together=1
     rm -rf "$logs"
     mkdir -p "$passed" "$logs"
-    trap 'jobs -p | while read -r job; do kill -- "-$job"; done; exit 130' INT TERM
+    trap 'jobs -p | xargs -I {} kill -- -{}; exit 130' INT TERM
     for name; do
         # A module without tests for this step would report the failures of an earlier one.
         rm -f ./*/target/failsafe-reports/failsafe-summary.xml
