@@ -14,6 +14,7 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.KnownFile;
+import io.raftd.storage.log.CoveredGap;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.text.Advice;
@@ -139,6 +140,10 @@ final class DirectoryGuard {
                 strays.add(file);
             }
         }
+        if (!stranded.isEmpty()) {
+            disk.fsyncDirectory(DirectoryLayout.LOG);
+            CoveredGap.forget(disk);
+        }
         stranded.clear();
         if (!strays.isEmpty()) {
             disk.call("move files to", DirectoryLayout.DAMAGED, () -> setAside(strays));
@@ -163,6 +168,9 @@ final class DirectoryGuard {
         stranded.addAll(log.files());
         boolean fits =
                 (hardState.loss() == null || hardState.replace()) && log.rewrite(tail, neededFrom);
+        if (fits) {
+            CoveredGap.expect(disk);
+        }
         return fits ? log.firstIndex() : 0;
     }
 

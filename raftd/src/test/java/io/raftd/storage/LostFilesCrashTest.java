@@ -10,6 +10,8 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.CoveredGap;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -114,6 +116,7 @@ class LostFilesCrashTest {
             assertThat(start(files.powerLost(), log)).isEqualTo(Start.COMPLETE);
             crashAtEachWrite(files, log, Start.COMPLETE);
             assertThat(storage.checkFiles()).isEqualTo(FileCheck.INTACT);
+            assertThat(files.powerLost().stat(".log-rewritten")).isNull();
             assertThat(start(files.powerLost(), log)).isEqualTo(Start.COMPLETE);
         }
     }
@@ -125,6 +128,7 @@ class LostFilesCrashTest {
         int next = (int)
                 DirectoryLayout.firstIndexOfSegment(directory.files.list("log").get(3));
         Loss.MIDDLE_SEGMENT.strike(directory.files);
+        CoveredGap.expect(new FailStopFiles(directory.files));
 
         snapshot(directory, directory.log.get(next - 3));
         assertThat(start(directory.files.killed(), directory.log)).isEqualTo(Start.DAMAGED);

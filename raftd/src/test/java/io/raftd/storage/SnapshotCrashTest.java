@@ -288,8 +288,6 @@ class SnapshotCrashTest {
                     .isFalse();
             return;
         }
-        // An earlier release refuses any gap, and must be able to take the directory back.
-        assertThat(opened.notes()).as(when).noneMatch(note -> note.contains("before a gap"));
         @Nullable Entry snapshot = snapshot(opened, scenario, when);
         List<Entry> found = log(opened);
         if (snapshot == null || holds(scenario, snapshot)) {

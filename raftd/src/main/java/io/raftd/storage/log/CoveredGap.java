@@ -6,14 +6,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a gap in the log that the newest snapshot covers. A crash in the repair of lost files can
- * leave one. Nothing is lost then, so the log begins after the gap.
+ * Finds the gap that a crash in the repair of lost files has left in the log, if the newest
+ * snapshot covers it. Nothing is lost then, so the log begins after the gap. Any other gap is
+ * damage.
  */
-record CoveredGap(FailStopFiles disk, LogStart start) {
+public record CoveredGap(FailStopFiles disk, LogStart start) {
+    private static final String MARK = ".log-rewritten";
+
+    /** Records that a repair has made the end of the log complete, unless the disk is full. */
+    public static void expect(FailStopFiles disk) {
+        if (disk.tryCreate(MARK)) {
+            disk.fsyncDirectory("");
+        }
+    }
+
+    /** Ends that expectation. The log must durably have no gap. */
+    public static void forget(FailStopFiles disk) {
+        if (disk.stat(MARK) != null) {
+            disk.delete(MARK);
+            disk.fsyncDirectory("");
+        }
+    }
+
     /** Returns how many of the segments, given by name, come before the last such gap. */
     int segmentsBefore(List<String> names) {
+        if (start.snapshot() == null || disk.stat(MARK) == null) {
+            return 0;
+        }
         int before = 0;
-        for (int i = 1; i < names.size() && start.snapshot() != null; i++) {
+        for (int i = 1; i < names.size(); i++) {
             long first = DirectoryLayout.firstIndexOfSegment(names.get(i));
             End end = first <= start.latest() ? end(names.get(i - 1)) : null;
             if (end == null || end.nextIndex > start.latest()) {

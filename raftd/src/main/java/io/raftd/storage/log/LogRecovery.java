@@ -169,6 +169,7 @@ public final class LogRecovery implements LogVisitor {
         }
         disk.fsync(newest.file());
         disk.fsyncDirectory(DirectoryLayout.LOG);
+        CoveredGap.forget(disk);
         return segments;
     }
 
