@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -171,10 +172,10 @@ public final class DiskFaults {
         node.losePower();
         SortedMap<String, byte[]> good = files.image();
         SortedMap<String, byte[]> image = files.image();
-        image.keySet().stream()
-                .filter(file -> file.matches("snapshots/.*[.]snap"))
+        image.entrySet().stream()
+                .filter(file -> file.getKey().matches("snapshots/.*[.]snap"))
                 .reduce((older, newer) -> newer)
-                .map(image::get)
+                .map(Map.Entry::getValue)
                 .ifPresent(bytes -> bytes[fault.random().below(bytes.length)] ^= 1);
         files.replace(image);
         if (canFallBack(files)) {
