@@ -100,26 +100,6 @@ class SnapshotDirectoryTest {
 
     @Test
     @Tag("slow")
-    void receivedSnapshotIsFsyncedInStepsUnderANameThatIsNotResumed() throws IOException {
-        Snapshot large = new TestDirectory()
-                .storage()
-                .snapshots()
-                .write(PeerSnapshot.point(entry(5)), BlobMachine.of(1, 9 << 20));
-        List<String> fsynced = new ArrayList<>();
-        d.files.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
-                fsynced.add(file);
-            }
-        });
-        for (int offset = 0; offset < 9 << 20; offset += 3 << 20) {
-            snapshots.stage(large, offset, new byte[3 << 20]);
-        }
-        assertThat(fsynced).singleElement().asString().endsWith(".tmp");
-        assertThat(snapshots.staged(large)).isEqualTo(9 << 20);
-    }
-
-    @Test
-    @Tag("slow")
     void largeSnapshotIsFsyncedInSteps() throws IOException {
         List<String> fsyncs = new ArrayList<>();
         d.files.watch((operation, file) -> {

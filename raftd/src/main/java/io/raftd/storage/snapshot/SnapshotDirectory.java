@@ -245,7 +245,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         }
     }
 
-    /** Fsyncs a file and renames it. Does not fsync the directory. */
+    /** Fsyncs a complete file and gives it its final name. Does not fsync the directory. */
     private void publish(String temporary, String file) throws IOException {
         files.fsync(temporary);
         files.rename(temporary, file);
@@ -349,22 +349,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             discard(part, full);
             throw full;
         }
-        if (offset / STEP < (offset + bytes.length) / STEP) {
-            fsyncPart(part, snapshot);
-        }
         return Math.max(here, offset + bytes.length);
-    }
-
-    /** Fsyncs a received file under a name from which nothing resumes, in case that fails. */
-    private void fsyncPart(String part, Snapshot snapshot) throws IOException {
-        String temporary = file(snapshot) + TEMP_SUFFIX;
-        files.rename(part, temporary);
-        try {
-            publish(temporary, part);
-        } catch (IOException e) {
-            discard(temporary, e);
-            throw e;
-        }
     }
 
     /**
