@@ -202,7 +202,8 @@ class TlsAccessIT {
         }
         cluster.tls("client", "web", "--role", "writer", "--prefix", "web/");
         String backup = directory.resolve("backup.snap").toString();
-        String large = "0123456789".repeat(100_000);
+        // This fills several TLS records. A megabyte needs longer timeouts, as in RelayIT.
+        String large = "0123456789".repeat(10_000);
         cluster.as("writer").look("kv", "put", "secret", large);
         assertThat(cluster.as("reader").succeed("kv", "get", "secret").out())
                 .isEqualTo(large + "\n");
