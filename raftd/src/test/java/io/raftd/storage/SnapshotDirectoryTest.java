@@ -433,6 +433,37 @@ class SnapshotDirectoryTest {
         assertThat(again.staged(taken.snapshot())).isZero();
     }
 
+    @Test
+    @Tag("slow")
+    void transferIsFsyncedInStepsAndResumesAfterACrashInAFailedOne() throws IOException {
+        PeerSnapshot taken = PeerSnapshot.of(
+                TestRecords.CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(1, 17 << 20));
+        stage(snapshots, taken, 8 << 20);
+        assertThat(d.files.unsynced()).isZero();
+        d.files.watch((operation, file) -> {
+            if (operation.equals("fsync")) {
+                d.files.dropUnsynced(file);
+                throw new Crash();
+            }
+        });
+        assertThatThrownBy(() -> stage(snapshots, taken, 17 << 20)).isInstanceOf(Crash.class);
+
+        CrashableFiles left = d.files.killed();
+        SnapshotStore again = open(left).storage().snapshots();
+        assertThat(again.staged(taken.snapshot())).isEqualTo(16 << 20);
+        stage(again, taken, taken.bytes().length);
+        assertThat(again.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(Arrays.mismatch(left.powerLost().bytes(taken.file()), taken.bytes()))
+                .isEqualTo(-1);
+    }
+
+    private static void stage(SnapshotStore store, PeerSnapshot taken, int end) throws IOException {
+        for (int at = (int) store.staged(taken.snapshot()); at < end; at += 1 << 20) {
+            byte[] chunk = Arrays.copyOfRange(taken.bytes(), at, Math.min(end, at + (1 << 20)));
+            store.stage(taken.snapshot(), at, chunk);
+        }
+    }
+
     /** The new snapshot may vanish in a power loss, so the older snapshot must stay. */
     @Test
     void ignoresSnapshotUntilDirectoryIsFsynced() throws IOException {

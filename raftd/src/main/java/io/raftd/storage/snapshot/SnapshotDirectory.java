@@ -75,6 +75,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
     private final SnapshotMeter meter = new SnapshotMeter();
 
+    /** The {@code .part} file that is known to have lost nothing in a failed fsync. */
+    private @Nullable String trustedPart;
+
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
             DataFiles files, FormatGuard format, DiskRoom room, HistoryDirectory history) {
@@ -323,7 +326,37 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             return 0;
         }
         long bytes = files.size(part);
-        return bytes > snapshot.bytes() ? 0 : bytes;
+        if (bytes > snapshot.bytes()) {
+            return 0;
+        }
+        if (bytes >= STEP && !part.equals(trustedPart)) {
+            rewriteLastStep(part, bytes);
+        }
+        return bytes;
+    }
+
+    /**
+     * Writes the end of an earlier process's file again. If its last fsync failed, those bytes can
+     * be read, but would never reach the disk.
+     */
+    private void rewriteLastStep(String part, long bytes) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate(STEP / 32);
+        for (long at = (bytes / STEP - 1) * STEP; at < bytes; at += block.capacity()) {
+            files.read(part, at, block.clear());
+            files.write(part, at, block.flip());
+        }
+        fsyncPart(part);
+    }
+
+    private void fsyncPart(String part) throws IOException {
+        trustedPart = null;
+        try {
+            files.fsync(part);
+        } catch (IOException e) {
+            discard(part, e);
+            throw e;
+        }
+        trustedPart = part;
     }
 
     @Override
@@ -348,6 +381,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         } catch (NoSpaceException full) {
             discard(part, full);
             throw full;
+        }
+        if (here / STEP < (offset + bytes.length) / STEP) {
+            fsyncPart(part);
         }
         return Math.max(here, offset + bytes.length);
     }
