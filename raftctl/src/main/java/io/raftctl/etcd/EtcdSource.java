@@ -61,7 +61,7 @@ final class EtcdSource implements KeySource {
 
     @Override
     public KeyCursor<KeyValue> keys() {
-        return KeyCursor.over(range, this::page);
+        return KeyCursor.over(range, new NarrowPages(this::page)::read);
     }
 
     @Override
