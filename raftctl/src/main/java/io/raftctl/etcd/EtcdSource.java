@@ -113,8 +113,8 @@ final class EtcdSource implements KeySource {
     /**
      * Reads the next page of keys. A request to etcd can limit the number of keys, but not the
      * number of bytes. To keep a page near {@link #PAGE_BYTES}, this method derives the next key
-     * limit from the size of the page that it has just read. If large values follow small ones, the
-     * connection refuses the page, and reading starts again with one key.
+     * limit from the size of the last full page. If large values follow small ones, the connection
+     * refuses the page, and reading starts again with one key.
      */
     private TxnResult.OpResult page(KeySpan span) {
         try {
@@ -123,8 +123,11 @@ final class EtcdSource implements KeySource {
                     request(span).setRevision(revision()).setLimit(pageKeys).build(),
                     RangeResponse.parser());
             checkCluster(page.getHeader());
-            long fitting = 1 + page.getKvsCount() * PAGE_BYTES / page.getSerializedSize();
-            pageKeys = Math.min(fitting, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
+            if (page.getMore()) {
+                long fitting = 1 + page.getKvsCount() * PAGE_BYTES / page.getSerializedSize();
+                pageKeys = Math.min(fitting, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
+            }
+
             return TxnResult.OpResult.newBuilder()
                     .addAllItems(
                             page.getKvsList().stream().map(EtcdSource::item).toList())
