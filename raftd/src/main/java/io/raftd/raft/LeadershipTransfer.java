@@ -25,8 +25,13 @@ final class LeadershipTransfer {
 
     private boolean timeoutNowEverSent;
 
-    /** The last heartbeat at which no successor had stored more than the leader, in ns. */
+    /** The last heartbeat at which the peers' disks did no better than the leader's, in ns. */
     private long levelAt;
+
+    /** The last heartbeat at which the commit index had risen or was at the log's end, in ns. */
+    private long committingAt;
+
+    private long commitAtHeartbeat;
 
     /** A transfer in progress. It is aborted at {@code deadline}, in ns. */
     private record Attempt(ReplicaId target, long deadline, HandoverCause cause) {}
@@ -38,6 +43,7 @@ final class LeadershipTransfer {
         this.reads = reads;
         this.peers = peers;
         this.levelAt = raft.now();
+        this.committingAt = raft.now();
         this.succession = new Succession(raft, leader, peers);
     }
 
@@ -62,14 +68,27 @@ final class LeadershipTransfer {
     /** Allows another TimeoutNow, and begins a transfer if another voter should lead. */
     void heartbeat() {
         timeoutNowSent = false;
-        if (bestSuccessor(this::isAhead) == null) {
-            levelAt = raft.now();
-        }
+        compareDisks();
         ReplicaId better = attempt == null ? betterLeader() : null;
         if (better != null) {
             begin(better, HandoverCause.OTHER);
         }
         yieldToPriority();
+    }
+
+    /**
+     * Notes whether the peers go on committing without the leader's disk. It is not enough that
+     * they are ahead, because their last fsync may have ended just before all disks stalled.
+     */
+    private void compareDisks() {
+        if (raft.commit() > commitAtHeartbeat || raft.commit() == raft.log().lastIndex()) {
+            committingAt = raft.now();
+        }
+        commitAtHeartbeat = raft.commit();
+        if (raft.commit() <= raft.log().durable()
+                || raft.now() - committingAt > raft.settings().electionTimeout() / 2) {
+            levelAt = raft.now();
+        }
     }
 
     private void yieldToPriority() {

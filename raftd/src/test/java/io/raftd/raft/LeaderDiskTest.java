@@ -10,6 +10,8 @@ import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.VoteReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests slow and stalled disks. The leader writes to its disk in parallel with its followers (Raft
@@ -96,8 +98,26 @@ class LeaderDiskTest {
     }
 
     @Test
-    void leaderStaysIfAllDisksStallTogether() {
+    void leaderWithStalledDiskTransfersLeadershipWhileItsPeersAreBusy() {
         TestCluster cluster = led(3);
+        List.of("n1", "n2", "n3").forEach(id -> cluster.at(id).disk.stalled = true);
+        for (long time = 0; time < 2 * ET && cluster.raft("n1").canPropose(); time += ET / 4) {
+            cluster.propose("n1", "x");
+            List.of("n2", "n3").forEach(cluster::persist);
+            cluster.elapse(ET / 4);
+        }
+        assertThat(cluster.raft("n1").canPropose()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void leaderStaysIfAllDisksStallTogether(int followersAhead) {
+        TestCluster cluster = led(3);
+        List.of("n1", "n2", "n3")
+                .subList(0, 3 - followersAhead)
+                .forEach(id -> cluster.at(id).disk.stalled = true);
+        cluster.propose("n1", "w");
+        cluster.settle();
         List.of("n1", "n2", "n3").forEach(id -> cluster.at(id).disk.stalled = true);
         long index = cluster.propose("n1", "x");
         cluster.elapse(3 * ET);
