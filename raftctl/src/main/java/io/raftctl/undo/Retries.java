@@ -19,7 +19,7 @@ final class Retries {
 
     private Retries() {}
 
-    /** Returns the index of an earlier entry with the same write, or null if none is near. */
+    /** Returns the index of the first entry with the same write, or null if none is near. */
     static @Nullable Long original(ClusterLog log, LogEntry retry) {
         LogEntry.Write write = retry.write();
         if (write == null || write.session() == null) {
@@ -37,7 +37,7 @@ final class Retries {
                 next = RecordDecoder.read(records, next, null, page::add);
                 for (LogEntry entry : page) {
                     if (entry.index() < end && isSame(write, entry.write())) {
-                        return entry.index();
+                        return Objects.requireNonNullElse(original(log, entry), entry.index());
                     }
                 }
             }

@@ -140,6 +140,7 @@ class UndoIT {
         put.getSessionBuilder().setHigh(7).setSequence(1).setFirstIncomplete(1);
         String original = send(put.build());
         IntStream.range(0, 9).forEach(i -> daemons.look("kv", "put", "other", "" + i));
+        send(put.build());
         String retry = send(put.build());
 
         assertThat(daemons.inside("undo", retry, "--yes").err())
