@@ -1,17 +1,17 @@
 # shellcheck shell=bash
 # Runs the steps of .ci/release and .ci/soak. Such a script defines:
-#   all     the names of its steps
-#   beside  a step that mostly waits, and the step beside which it runs
+#   stages  its steps. In a stage 'A B | C', the step C, which mostly waits, runs beside A and B.
 #   again   its command line without steps
 #   run     a function that runs one step, and passes further arguments to Maven
 #   usage   a function that exits with an error
 . .ci/lib.sh
-: "${all:?}" "${beside:?}" "${again:?}"
+: "${stages:?}" "${again:?}"
+read -ra all <<<"${stages[*]//|/}"
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftd-release
 commit=$(git rev-parse HEAD)
 passed=$cache/passed/$commit
-logs=$cache/logs/${0##*/}
+logs=$cache/logs/${0##*/}-$(date +%F-%H%M%S)-$$
 unchanged() { [[ $(git rev-parse HEAD) == "$commit" && -z $(git status --porcelain) ]]; }
 
 # attempt STEP COMMAND...: runs the command, and records the result. With $resume, it skips a step
@@ -30,43 +30,70 @@ attempt() {
     printf '%-12s  %-13s  %3d min\n' "$name" "$result" $(((SECONDS - start) / 60)) >>"$logs/results"
 }
 
+# Runs a step in the current directory.
+run_here() {
+    # A module without tests for this step would report the failures of an earlier one.
+    rm -f ./*/target/failsafe-reports/failsafe-summary.xml
+    run "$@"
+}
+
 # Runs a step in a copy of the checkout, with its tests in a network namespace of their own.
 run_apart() {
-    local place=$logs/$1
+    local place=$logs/apart
     mkdir -p "$place/bin"
     printf '#!/bin/sh\nexec unshare --net sh -c %q - %q "$@"\n' 'ip link set lo up && exec "$@"' \
         "${JAVA_HOME:+$JAVA_HOME/bin/}java" >"$place/bin/java"
     chmod +x "$place/bin/java"
-    copy_sources "$place/checkout" && (cd "$place/checkout" && run "$1" "-Djvm=$place/bin/java")
+    [[ -d $place/checkout ]] || copy_sources "$place/checkout" || return
+    (cd "$place/checkout" && run_here "$1" "-Djvm=$place/bin/java")
+}
+
+# start HOW STEPS: runs the steps one after the other, in a process group in the background.
+start() {
+    set -m
+    (for name in $2; do attempt "$name" "$1" "$name"; done) </dev/null &
+    set +m
+}
+
+# Prints the words of $1 that are also in $2.
+among() {
+    local name
+    for name in $1; do [[ " $2 " != *" $name "* ]] || echo "$name"; done
+}
+
+interrupt() {
+    local group
+    for group in $(jobs -p); do kill -- "-$group" 2>/dev/null || :; done
+    wait
+    exit 130
 }
 
 # Runs the given steps, or all. One that fails does not stop the others.
 run_steps() {
-    local name together=
+    local name stage here apart
     (($#)) || set -- "${all[@]}"
     for name; do
-        [[ $name != *' '* && " ${all[*]} " == *" $name "* ]] || usage "'$name' is not a step"
+        [[ $name != *' '* && $(among "${all[*]}" "$name") ]] || usage "'$name' is not a step"
     done
-    [[ " $* " != *" ${beside[0]} "* || " $* " != *" ${beside[1]} "* ]] || together=1
-    rm -rf "$logs"
     mkdir -p "$passed" "$logs"
-    trap 'jobs -p | xargs -I {} kill -- -{}; exit 130' INT TERM
-    for name; do
-        # A module without tests for this step would report the failures of an earlier one.
-        rm -f ./*/target/failsafe-reports/failsafe-summary.xml
-        if [[ $together && $name == "${beside[1]}" ]]; then
-            set -m
-            attempt "${beside[0]}" run_apart "${beside[0]}" >/dev/null </dev/null &
-            set +m
-        fi
-        [[ $together && $name == "${beside[0]}" ]] || attempt "$name" run "$name"
+    trap interrupt INT TERM HUP
+    for stage in "${stages[@]}"; do
+        IFS='|' read -r here apart <<<"$stage"
+        here=$(among "$here" "$*") apart=$(among "$apart" "$*")
+        start run_here "${here:-$apart}"
+        start run_apart "${here:+$apart}" >/dev/null
         wait
     done
     step "results; the logs are in $logs"
     cat "$logs/results"
-    awk '$2 == "FAILED" { print $1 }' "$logs/results" | while read -r name; do
-        step "$name failed; to repeat it: $again $name"
-        failures "$logs/$name.log"
+    for name; do
+        has_passed "$name" || {
+            step "$name failed; to repeat it: $again $name"
+            failures "$logs/$name.log"
+        }
     done
-    ! grep -q FAILED "$logs/results"
+    for name; do has_passed "$name" || return; done
+    rm -rf "$logs/apart"
 }
+
+has_passed() { grep -q "^$1 *passed" "$logs/results"; }
