@@ -15,7 +15,7 @@ public final class RepeatHint implements TestWatcher, AfterAllCallback {
 
     @Override
     public void testSuccessful(ExtensionContext test) {
-        TestRun.USED_SEED.remove();
+        TestRun.CASE.remove();
     }
 
     @Override
@@ -26,9 +26,9 @@ public final class RepeatHint implements TestWatcher, AfterAllCallback {
                         test.getTestMethod()
                                 .map(method -> "#" + method.getName())
                                 .orElse(""),
-                        TestRun.USED_SEED.get(),
+                        TestRun.CASE.get(),
                         System.getProperties()));
-        TestRun.USED_SEED.remove();
+        TestRun.CASE.remove();
     }
 
     @Override
@@ -36,11 +36,11 @@ public final class RepeatHint implements TestWatcher, AfterAllCallback {
         tests.getExecutionException().ifPresent(cause -> testFailed(tests, cause));
     }
 
-    static String command(String type, String method, @Nullable Long seed, Properties given) {
+    static String command(String type, String method, @Nullable String options, Properties given) {
         return (type.endsWith("IT") ? "mvn verify -Dit.test=" : "mvn test -Dtest=")
                 + type
                 + method
-                + (seed == null ? "" : " -Dseed=" + seed)
+                + (options == null ? "" : " " + options)
                 + PROPERTIES.stream()
                         .filter(given::containsKey)
                         .map(name -> " -D" + name + "=" + given.getProperty(name))

@@ -13,7 +13,7 @@ class RepeatHintTest {
                 .isEqualTo("mvn test -Dtest=LogTest");
         given.setProperty("suite", "soak");
         given.setProperty("user.name", "root");
-        assertThat(RepeatHint.command("KillIT", "#kills", 7L, given))
+        assertThat(RepeatHint.command("KillIT", "#kills", "-Dseed=7", given))
                 .isEqualTo("mvn verify -Dit.test=KillIT#kills -Dseed=7 -Dsuite=soak");
     }
 }

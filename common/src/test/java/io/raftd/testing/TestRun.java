@@ -11,16 +11,21 @@ public final class TestRun {
     private static final long FRESH =
             ThreadLocalRandom.current().nextLong(1_000_000, Integer.MAX_VALUE);
 
-    /** The seed that the running test has last asked for. */
-    static final ThreadLocal<@Nullable Long> USED_SEED = new ThreadLocal<>();
+    /** The options that repeat the case of the running test, such as its seed. */
+    static final ThreadLocal<@Nullable String> CASE = new ThreadLocal<>();
 
     private TestRun() {}
 
     /** Returns the value of {@code -Dseed}, or else the given seed. */
     public static long seed(long usual) {
         long seed = Long.parseLong(System.getProperty("seed", Long.toString(usual)));
-        USED_SEED.set(seed);
+        repeatWith("-Dseed=" + seed);
         return seed;
+    }
+
+    /** Sets the options of the command that is printed if the running test fails. */
+    public static void repeatWith(String options) {
+        CASE.set(options);
     }
 
     /** Returns the value of {@code -Dseed}, or else a seed that differs with each run. */

@@ -110,7 +110,10 @@ class AutopilotIT {
         }
         cluster.get("n1").start();
         awaitWhole();
-        assertThat(cluster.ctl("doctor").out()).contains("STORAGE_RECOVERED", "the log stands in");
+        var doctor = cluster.inside("doctor");
+        assertThat(doctor.out())
+                .as(doctor.err())
+                .contains("STORAGE_RECOVERED", "the log stands in");
     }
 
     @Test
@@ -158,11 +161,11 @@ class AutopilotIT {
     @ParameterizedTest
     @MethodSource("seeds")
     void fiveNodesMendThemselvesUnderLoad(long own) throws IOException {
+        TestRun.repeatWith("-Dseed=" + own);
         random.setSeed(own);
-
         cluster.found(5);
         try (ConcurrentClients load =
-                new ConcurrentClients(cluster::client, cluster.directory(), 3, seed)) {
+                new ConcurrentClients(cluster::client, cluster.directory(), 3, own)) {
             boolean heldBack = false;
             for (int i = 0; i < ROUNDS && !heldBack; i++) {
                 load.awaitMore(1000);
@@ -216,8 +219,7 @@ class AutopilotIT {
     }
 
     private JsonObject supervised(Duration bound, Predicate<JsonObject> until) {
-        return await("seed " + seed)
-                .pollInterval(Duration.ofSeconds(1))
+        return await().pollInterval(Duration.ofSeconds(1))
                 .atMost(bound)
                 .until(
                         () -> {

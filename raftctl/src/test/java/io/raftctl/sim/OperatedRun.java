@@ -201,4 +201,9 @@ final class OperatedRun {
     private void pause(long time) {
         world.events().run(world.events().now() + time);
     }
+
+    /** Returns {@link Simulator#trace}, which here includes all that raftctl has printed. */
+    long trace() {
+        return world.trace();
+    }
 }

@@ -1,12 +1,16 @@
 package io.raftctl.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.raftd.mutants.Mutant;
 import io.raftd.mutants.TestProcess;
+import io.raftd.testing.TestRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +35,7 @@ class OperatorMutantsTest {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("io.raftd.mutants.Mutant#selected")
     void isKilled(Mutant mutant) {
+        TestRun.repeatWith("-Dmutant=" + mutant);
         Path classes = directory.resolve("classes");
         mutant.compileTo(classes);
         try (TestProcess process = new TestProcess(directory)) {
@@ -38,7 +43,13 @@ class OperatorMutantsTest {
                     process.run(directory, classes, mutant.killers(), Duration.ofMinutes(50));
             System.out.println(
                     mutant + ": " + verdict.message().lines().findFirst().orElse(""));
-            assertThat(verdict.message()).as(mutant.fault()).containsPattern("seed \\d+: ");
+            Matcher seed = Pattern.compile("seed (\\d+): ").matcher(verdict.message());
+            assertThat(seed.find())
+                    .as("a seed must find this: %s", mutant.fault())
+                    .isTrue();
+            assertThatCode(() -> new OperatedRun(Long.parseLong(seed.group(1)), 1).run())
+                    .as("that seed without the mutant")
+                    .doesNotThrowAnyException();
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs the gate's seeds until one fails. Only {@link OperatorMutantsTest} runs this class. */
+/** Runs seeds until one fails. Only {@link OperatorMutantsTest} runs this class. */
 class OperatorSearch {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)

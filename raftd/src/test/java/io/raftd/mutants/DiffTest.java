@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,5 +83,21 @@ class DiffTest {
     void rejectsHunkThatMatchesTwice() {
         assertThatThrownBy(() -> applied("{ a(); } { a(); }", ""))
                 .hasMessageContaining("more than once");
+    }
+
+    @Test
+    void mutantIsSelectedByItsDiffItsSourceAndItsTest() {
+        Mutant mutant = Mutant.all().stream()
+                .filter(m -> m.name().equals("S60-mark-outlives-repair"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(List.of(
+                        "raftd/src/test/resources/mutants/S60-mark-outlives-repair.diff",
+                        "raftd/src/main/java/io/raftd/storage/DirectoryGuard.java",
+                        "raftd/src/test/java/io/raftd/storage/LostFilesCrashTest.java"))
+                .allMatch(file -> mutant.touches(Set.of(file)));
+        assertThat(mutant.touches(
+                        Set.of("raftd/src/main/java/io/raftd/storage/DataDirectory.java")))
+                .isFalse();
     }
 }

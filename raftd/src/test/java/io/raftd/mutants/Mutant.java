@@ -65,33 +65,45 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
     /**
      * Returns the mutants that the user has asked for. {@code -Dmutant=S01} selects by the start of
      * the name. {@code -Dmutants.since=COMMIT} selects those that have changed since, or whose
-     * files have.
+     * files or named tests have.
      */
     public static List<Mutant> selected() throws IOException, InterruptedException {
         String prefix = System.getProperty("mutant", "");
+        if (!prefix.isEmpty()
+                && git("ls-files", "-co", "*/" + DIRECTORY + "/" + prefix + "*").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "-Dmutant=" + prefix + ": no name in " + DIRECTORY + " begins so");
+        }
         String base = System.getProperty("mutants.since");
-        Set<String> changed = base == null ? null : changedSince(base);
+        Set<String> changed = new HashSet<>();
+        if (base != null) {
+            changed.addAll(git("diff", "--name-only", base, "--"));
+            changed.addAll(git("ls-files", "-o", "--exclude-standard"));
+        }
         return all().stream()
-                .filter(m -> m.name.startsWith(prefix) && (changed == null || m.touches(changed)))
+                .filter(m -> m.name.startsWith(prefix) && (base == null || m.touches(changed)))
                 .toList();
     }
 
-    private static Set<String> changedSince(String commit)
-            throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "diff", "--name-only", commit, "--")
+    private static List<String> git(String... words) throws IOException, InterruptedException {
+        List<String> command = Stream.concat(Stream.of("git"), Stream.of(words)).toList();
+        Process git = new ProcessBuilder(command)
                 .directory(TOP.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (git.waitFor() != 0) {
-            throw new IllegalArgumentException("-Dmutants.since=" + commit + ": " + output);
+            throw new IllegalArgumentException(String.join(" ", command) + ": " + output);
         }
-        return output.lines().collect(Collectors.toSet());
+        return output.lines().toList();
     }
 
-    private boolean touches(Set<String> files) {
-        return files.stream().anyMatch(file -> file.endsWith("/" + name + ".diff"))
-                || changedSources().keySet().stream().anyMatch(files::contains);
+    /** Returns whether one of the files is this mutant, a source that it changes, or its test. */
+    boolean touches(Set<String> files) {
+        List<String> own = new ArrayList<>(changedSources().keySet());
+        own.add("/" + name + ".diff");
+        killers.forEach(test -> own.add("/" + test.split("#", -1)[0].replace('.', '/') + ".java"));
+        return files.stream().anyMatch(file -> own.stream().anyMatch(file::endsWith));
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.mutants.TestProcess.Verdict;
 import io.raftd.sim.campaign.GateReport;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutantsTest {
     private static final Path OUTPUT = Path.of("target", "gate", "mutants").toAbsolutePath();
     private static final List<String> OTHERS = List.of(
-            "raft", "kv", "metrics", "storage", "node", "server", "transport", "history", "sim");
+            "raft",
+            "kv",
+            "metrics",
+            "storage",
+            "node",
+            "server",
+            "transport",
+            "history",
+            "assembly",
+            "sim");
     private static final List<String> SEEDS = List.of("sim.SeedSearch");
     private static final int BUDGET = Integer.getInteger("mutants.budget", 300);
     private static final int ALONE = Integer.getInteger("mutants.alone", 0);
@@ -109,6 +119,7 @@ class MutantsTest {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("mutants")
     void isKilled(Mutant mutant) throws Exception {
+        TestRun.repeatWith("-Dmutant=" + mutant);
         Row row = requireNonNull(runs.get(mutant)).get();
         rows.add(row);
         assertThat(row.killed.failed())

@@ -5,6 +5,7 @@ import io.raftd.node.port.JournalPage;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** An in-memory event journal for tests. Reads and writes fail while {@link #failing} is set. */
@@ -39,4 +40,9 @@ public final class MemoryJournal implements Journal {
 
     @Override
     public void close() {}
+
+    /** Returns a hash of all events. */
+    public int fingerprint() {
+        return Arrays.deepHashCode(events.toArray());
+    }
 }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -567,4 +568,15 @@ public final class SimFiles implements DataFiles {
     /** Does nothing, because the files outlive the process. */
     @Override
     public void close() {}
+
+    /** Returns a hash of the files' names and contents, and of the number of operations. */
+    long fingerprint() {
+        long hash = operations;
+        for (Map.Entry<String, Content> file : names.entrySet()) {
+            Content content = file.getValue();
+            hash = SeededRandom.mix(hash ^ file.getKey().hashCode())
+                    + ByteBuffer.wrap(content.bytes, 0, content.size).hashCode();
+        }
+        return hash;
+    }
 }

@@ -160,9 +160,14 @@ public final class Simulator {
         return timeline;
     }
 
-    /** Returns a hash of all events. Equal plans give equal hashes on any JVM. */
+    /** Returns a hash of all events, files and journals. It is the same on any JVM. */
     public long trace() {
-        return timeline.hash();
+        long hash = timeline.hash();
+        for (SimNode node : nodes) {
+            hash = SeededRandom.mix(hash ^ node.files().fingerprint())
+                    + node.journal().fingerprint();
+        }
+        return hash;
     }
 
     public Invariants invariants() {

@@ -40,7 +40,8 @@ class SoakTest {
                     }
                     return t.runs() >= SEEDS && t.events() >= EVENTS;
                 });
-        System.out.println(Seeds.describe(totals, System.nanoTime() - start));
+        GateReport.section(
+                "2-soak", "## Soak\n\n" + Seeds.describe(totals, System.nanoTime() - start));
         assertThat(totals.runs()).isPositive();
     }
 }
