@@ -85,6 +85,8 @@ final class ProcessFaults {
             node.files().killAfter(random.below(30));
         } else {
             node.files().killAtNext(random.pick(points));
+            // Many points are reached only around a snapshot.
+            node.offer(new Input.TakeSnapshot(new CapturedReply<>()));
         }
         fault.undo(() -> {
             node.cancelCrash();

@@ -509,8 +509,13 @@ public final class Simulator {
         timeline.add("", "fault: " + fault);
         FaultInstance instance = new FaultInstance(this, fault, by);
         activeFaults.add(instance);
-        // A downgrade lasts longer, so that clients request features the old release lacks.
-        int timeouts = fault == Fault.DOWNGRADE ? 30 : 3;
+        int timeouts = switch (fault) {
+            // Clients need time to request features that the old release lacks.
+            case DOWNGRADE -> 30;
+            // The second crash follows an isolation, a restart and an election.
+            case DEATH_IN_TRANSFER -> 15;
+            default -> 3;
+        };
         events.after(by.exponential(timeouts * settings().electionTimeout()), () -> {
             activeFaults.remove(instance);
             instance.end();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class GateTest {
     private static final int LEAST_SEEDS = 200;
-    private static final int MOST_SEEDS = 2_000;
+    private static final int MOST_SEEDS = 5_000;
 
     @Test
     void invariantsHoldUnderEveryFaultAndCrash() {
