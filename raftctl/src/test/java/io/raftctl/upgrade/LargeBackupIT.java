@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.NumberedKeys;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.SmallHeap;
+import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a heap of 128 MiB suffices to look into a backup of 1 GiB from each release. */
+/** Looks into a backup from each release that is eight times the size of the heap. */
 @Tag("upgrade")
 class LargeBackupIT {
-    private static final int SMALL_KEYS = 100_000;
-    private static final int LARGE_KEYS = 1100;
+    private static final int HEAP_MIB = TestRun.scaled(32);
+    private static final int SMALL_KEYS = TestRun.scaled(25_000);
+    private static final int LARGE_KEYS = TestRun.scaled(275);
 
     @RegisterExtension
     final OperatedCluster daemons = new OperatedCluster();
@@ -41,13 +43,13 @@ class LargeBackupIT {
         new NumberedKeys(daemons, "small/", 16).write(SMALL_KEYS);
         new NumberedKeys(daemons, "large/", 1_000_000).write(LARGE_KEYS);
         daemons.look("snapshot", "save", temp + "/a", "--timeout", "10m");
-        assertThat(Files.size(temp.resolve("a"))).isGreaterThan(1 << 30);
+        assertThat(Files.size(temp.resolve("a"))).isGreaterThan(8L * HEAP_MIB << 20);
         daemons.look("kv", "put", "added", "1");
         daemons.look("kv", "put", "large/7", "changed");
         daemons.look("kv", "del", "small/7");
         daemons.look("snapshot", "save", temp + "/b", "--timeout", "10m");
 
-        SmallHeap raftctl = new SmallHeap(daemons, temp, 128);
+        SmallHeap raftctl = new SmallHeap(daemons, temp, HEAP_MIB);
         int keys = SMALL_KEYS + LARGE_KEYS;
         assertThat(raftctl.run("kv scan --snapshot a --no-headers").lines())
                 .isEqualTo(keys + expiring);
