@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *   I14 match indexes are correct, except for peers that    log
  *       have moved to a newer term
  *   I15 an entry is durable before it is acknowledged       MessageInvariants, log, committed
- *   I16 acknowledged writes are present at the end          acknowledged, Simulator.agree
+ *   I16 acknowledged writes are present at the end          acknowledged, LivenessCheck
  *   I17 the clients' history is linearizable                Workload.check
  *   I18 reads see all previously acknowledged writes        SimClient
  *   I19 a write takes effect exactly once                   executed, applied
@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  *   I24 a snapshot equals the state after its log prefix    restored
  *   I25 a restart recovers all durable data, or fails       DurableState.recovered, SimNode
  *   I26 a node that cannot win does not raise the term      ElectionInvariants, Simulator
- *   I27 the cluster makes progress, without busy loops      Simulator, Incarnation
+ *   I27 the cluster makes progress, without busy loops      LivenessCheck, Incarnation
  *   I28 memory use is bounded                               MemoryBounds, ServiceBounds, Simulator
  *   I29 a request gets one answer, of the right kind        CapturedReply, SimClient
  *   I30 a seed always produces the same run                 EventTrace.hash

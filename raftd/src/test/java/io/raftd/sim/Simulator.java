@@ -7,7 +7,6 @@ import io.raftd.raft.Settings;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.archive.Retention;
 import java.time.Duration;
@@ -32,7 +31,6 @@ public final class Simulator {
 
     private static final int FIRST_PORT = 7001;
     private static final int LINES = 200;
-    private static final String ONE_LEADER = "one leader, whom all follow";
 
     /** The size of a node's inbox, small enough for a burst of writes to fill. */
     private static final long INBOX_BYTES = 4 << 10;
@@ -462,7 +460,7 @@ public final class Simulator {
         faulty = false;
         priorities.level();
         endAllFaults();
-        recover();
+        new LivenessCheck(this).recover();
         long done = workload.done();
         if (!clients.isEmpty()) {
             long bound = 20 * (longestTimeout() + plan.think());
@@ -552,68 +550,12 @@ public final class Simulator {
                 (timeouts * settings().electionTimeout() / (1 - plan.clocks().drift()));
     }
 
-    /** Waits until all members follow one leader, for at most five of the longest timeouts. */
     void settle() {
-        await(ONE_LEADER, 5 * longestTimeout(), this::isSettled);
+        new LivenessCheck(this).settle();
     }
 
-    private boolean isSettled() {
-        SimNode leader = leader();
-        return leader != null && members().allMatch(node -> follows(node, leader));
-    }
-
-    /**
-     * Checks liveness after the last fault. Nodes get one election timeout to notice a lost quorum,
-     * and four more to elect a leader. All members must apply the committed entries within 20
-     * timeouts plus {@link #transferTime}.
-     */
-    private void recover() {
-        long committed = invariants.committedIndex();
-        long end = events.now() + 20 * longestTimeout() + transferTime(committed);
-        run(longestTimeout());
-        await(ONE_LEADER, 4 * longestTimeout(), this::isSettled);
-        await(
-                "the operator is done",
-                40 * longestTimeout() + transferTime(committed),
-                () -> operator.isIdle() && restores.isIdle());
-        await(
-                "all members have applied the committed entries",
-                end - events.now(),
-                () -> members().allMatch(node -> applied(node) >= committed));
-    }
-
-    /**
-     * Estimates the time to replicate the log up to {@code index} to all members. At worst, each
-     * entry needs its own round trip: two messages, two event-loop turns, a read and an fsync.
-     */
-    private long transferTime(long index) {
-        long least = members().mapToLong(Simulator::applied).min().orElse(index);
-        long half = SimPlan.Network.GOOD.delay() + turnDelay() + SimNode.DISK_LATENCY;
-        return 2 * half * (index - least + 2 * chunks());
-    }
-
-    /** Returns the number of chunks in the largest snapshot. */
-    private long chunks() {
-        long bytes = 0;
-        for (SimNode node : nodes) {
-            NodeStatus s = node.status();
-            Snapshot snapshot = s == null ? null : s.snapshots().newest();
-            bytes = Math.max(bytes, snapshot == null ? 0 : snapshot.bytes());
-        }
-        return bytes / settings().chunkBytes() + 1;
-    }
-
-    /** Waits until all members have applied all committed entries. */
     void agree() {
-        long bound = 20 * longestTimeout() + transferTime(invariants.committedIndex());
-        await("all members have applied all committed entries", bound, () -> {
-            SimNode leader = leader();
-            return leader != null
-                    && members()
-                            .allMatch(node -> applied(node) == applied(leader)
-                                    && applied(node) == invariants.committedIndex()
-                                    && !node.damage().isWithoutLog());
-        });
+        new LivenessCheck(this).agree();
     }
 
     /** Returns the leader with the highest term, or null if no node is a leader. */
@@ -628,16 +570,5 @@ public final class Simulator {
             }
         }
         return best;
-    }
-
-    private static boolean follows(SimNode node, SimNode leader) {
-        NodeStatus theirs = leader.status();
-        NodeStatus own = node.status();
-        return own != null && theirs != null && theirs.self().equals(own.leader());
-    }
-
-    private static long applied(SimNode node) {
-        NodeStatus status = node.status();
-        return status == null ? 0 : status.log().appliedIndex();
     }
 }

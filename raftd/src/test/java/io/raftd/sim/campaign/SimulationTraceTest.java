@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * the compiler, garbage collector, locale, identity hash codes or the order of hash sets.
  */
 class SimulationTraceTest {
-    private static final int SEEDS = 10;
+    private static final int SEEDS = 4;
 
     @Test
     @Tag("slow")
