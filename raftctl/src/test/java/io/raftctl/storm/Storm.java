@@ -91,8 +91,11 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
         NATIVE_WATCH_LIST_AND_DELETE
     }
 
-    void step() throws Exception {
-        String outcome = attempt(Step.values()[random.nextInt(Step.values().length)]);
+    /** Makes a random step. One in four is among those that have not succeeded yet. */
+    void step(List<Step> missing) throws Exception {
+        List<Step> steps =
+                missing.isEmpty() || random.nextInt(4) > 0 ? List.of(Step.values()) : missing;
+        String outcome = attempt(steps.get(random.nextInt(steps.size())));
         // Otherwise the store would stay full, and hardly any large write would be applied.
         if (outcome.contains("state is full")) {
             attempt(Step.DELETE_WITH_VALUES);
@@ -151,7 +154,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
                 try (var stream = client.grpc().stream(method, Empty.parser())) {
                     stream.send(Empty.getDefaultInstance());
                     stream.halfClose();
-                    write(client, area, 0, 200);
+                    overwrite(client, area);
                 }
             }
             case SORT_AT_OLD_REVISION ->
@@ -212,6 +215,13 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
         assertThat(calls).noneMatch(call -> call.isDone() && !call.isCompletedExceptionally());
     }
 
+    /** Writes the same keys four times. All at once, they would hardly ever be admitted. */
+    private static void overwrite(EtcdTestClient client, String area) throws Exception {
+        for (int i = 0; i < 4; i++) {
+            write(client, area, 0, 50);
+        }
+    }
+
     /** Starts all transactions at once. They write at most 6,400 different keys. */
     private static void write(EtcdTestClient client, String area, long lease, int transactions)
             throws Exception {
@@ -269,7 +279,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
         try (Socket socket = new Socket(node.host(), node.port());
                 OutputStream out = socket.getOutputStream()) {
             out.write(request.getBytes(StandardCharsets.US_ASCII));
-            write(client, area, 0, 200);
+            overwrite(client, area);
         }
     }
 

@@ -188,7 +188,7 @@ class StormIT {
             storms.add(threads.submit(() -> {
                 try {
                     while (goOn.getAsBoolean()) {
-                        storm.step();
+                        storm.step(missingSteps());
                     }
                 } finally {
                     calm.countDown();
