@@ -43,7 +43,7 @@ class LargeBackupIT {
         new NumberedKeys(daemons, "small/", 16).write(SMALL_KEYS);
         new NumberedKeys(daemons, "large/", 1_000_000).write(LARGE_KEYS);
         daemons.look("snapshot", "save", temp + "/a", "--timeout", "10m");
-        assertThat(Files.size(temp.resolve("a"))).isGreaterThan(8L * HEAP_MIB << 20);
+        assertThat(Files.size(temp.resolve("a"))).isGreaterThan((8L * HEAP_MIB) << 20);
         daemons.look("kv", "put", "added", "1");
         daemons.look("kv", "put", "large/7", "changed");
         daemons.look("kv", "del", "small/7");
