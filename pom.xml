@@ -52,6 +52,7 @@
     <test.forks>${module.forks}</test.forks>
     <!-- In a short run, the optimizing compiler costs more than it saves. -->
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
+    <process.jvm.compilers>${test.jvm.compilers}</process.jvm.compilers>
     <!-- A test that hangs fails with a stack trace. -->
     <test.timeout>5m</test.timeout>
     <!-- Whether the tests with the tag "sampled" try only some of their cases. -->
@@ -296,7 +297,7 @@
             <!-- These tests mostly wait for their child processes. -->
             <forkCount>${test.forks}</forkCount>
             <groups>${process.tags}</groups>
-            <argLine>@{argLine} ${test.jvm.flags} ${test.jvm.compilers}</argLine>
+            <argLine>@{argLine} ${test.jvm.flags} ${process.jvm.compilers}</argLine>
             <properties>
               <configurationParameters>junit.jupiter.execution.timeout.default=${test.timeout}</configurationParameters>
             </properties>
@@ -495,6 +496,7 @@
       <properties>
         <unit.tags>(slow | sampled) &amp; !(${long.proofs})</unit.tags>
         <process.tags>!(smoke | ${long.proofs})</process.tags>
+        <process.jvm.compilers>-XX:TieredStopAtLevel=1</process.jvm.compilers>
         <test.forks>${module.forks}</test.forks>
         <test.timeout>10m</test.timeout>
       </properties>

@@ -8,7 +8,9 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,7 +67,9 @@ final class BackgroundWriter implements AutoCloseable {
     void check() {
         close();
         String found = cluster.succeed("kv", "scan", "key-", "--no-headers").out();
-        assertThat(found.lines().map(line -> line.split(" ", 2)[0])).containsAll(keys);
+        Set<String> lost = new HashSet<>(keys);
+        found.lines().forEach(line -> lost.remove(line.split(" ", 2)[0]));
+        assertThat(lost).as("acknowledged keys that are lost").isEmpty();
     }
 
     @Override

@@ -35,6 +35,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.house.Sources.Source;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -330,6 +331,8 @@ class LayeringTest {
                             DISK)),
             Map.entry("ch.qos.logback", in(LOGGING)));
 
+    private static final Map<String, String> LAYER_OF_PACKAGE = new HashMap<>();
+
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importPaths(Sources.MODULES.stream()
                     .map(module -> Sources.ROOT.resolve(Path.of(module, "target", "classes")))
@@ -536,7 +539,11 @@ class LayeringTest {
 
     /** Returns the layer of a class, which is usually the first three parts of its package name. */
     private static String layer(JavaClass type) {
-        String name = type.getPackageName();
+        return LAYER_OF_PACKAGE.computeIfAbsent(
+                type.getPackageName(), LayeringTest::layerOfPackage);
+    }
+
+    private static String layerOfPackage(String name) {
         if (name.startsWith(DASHBOARD + ".")) {
             return DASHBOARD_UI;
         }

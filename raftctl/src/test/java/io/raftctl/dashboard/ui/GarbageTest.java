@@ -3,7 +3,10 @@ package io.raftctl.dashboard.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.googlecode.lanterna.graphics.BasicTextImage;
+import com.googlecode.lanterna.TerminalSize;
+import com.googlecode.lanterna.TextCharacter;
+import com.googlecode.lanterna.graphics.AbstractTextGraphics;
+import com.googlecode.lanterna.graphics.TextGraphics;
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.DashboardOptions;
@@ -104,15 +107,27 @@ class GarbageTest {
     }
 
     private static void draw(Dashboard dashboard, int width, int height) {
-        BasicTextImage image = new BasicTextImage(width, height);
-        dashboard.draw(image.newTextGraphics());
-        StringBuilder all = new StringBuilder();
-        for (int row = 0; row < height; row++) {
-            for (int column = 0; column < width; column++) {
-                all.append(image.getCharacterAt(column, row).getCharacterString());
+        dashboard.draw(new AbstractTextGraphics() {
+            @Override
+            public TerminalSize getSize() {
+                return new TerminalSize(width, height);
             }
-        }
-        assertThat(all.chars().noneMatch(Character::isISOControl)).isTrue();
+
+            @Override
+            public TextGraphics setCharacter(int column, int row, TextCharacter character) {
+                for (char c : character.getCharacterString().toCharArray()) {
+                    if (Character.isISOControl(c)) {
+                        throw new AssertionError("control character " + (int) c + " in row " + row);
+                    }
+                }
+                return this;
+            }
+
+            @Override
+            public TextCharacter getCharacter(int column, int row) {
+                throw new UnsupportedOperationException();
+            }
+        });
     }
 
     private static UiEvent poll(ClusterView view) {
