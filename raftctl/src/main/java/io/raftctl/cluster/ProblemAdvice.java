@@ -46,13 +46,7 @@ record ProblemAdvice(
         return switch (reason.code()) {
             case NOT_FORMED -> notFormed();
             case NO_QUORUM, NO_LEADER -> new RescueAdvice(view).before(members().noLeader());
-            case WRITES_REFUSED ->
-                List.of(Step.deed(
-                                Deed.FREE_DISK,
-                                "free disk space there",
-                                MemberLookup.voters(
-                                        view, voter -> view.fitness(voter) == Fitness.DISK_FULL))
-                        .thenRun("wait", "healthy"));
+            case WRITES_REFUSED -> new RescueAdvice(view).before(freeSpace());
             case NOT_SERVING -> List.of(Step.run("elections", "history", "--since", "10m"));
             case UNREACHABLE -> node == null ? List.of() : unreachable(node);
             case CUT_OFF ->
@@ -287,5 +281,14 @@ record ProblemAdvice(
                 .ifPresent(node -> steps.add(Step.of("log in to a node and run:")
                         .command("-e", node.address(), "health", "--local")));
         return steps;
+    }
+
+    private List<Step> freeSpace() {
+        List<String> full =
+                MemberLookup.voters(view, voter -> view.fitness(voter) == Fitness.DISK_FULL);
+        return full.isEmpty()
+                ? List.of()
+                : List.of(Step.deed(Deed.FREE_DISK, "free disk space there", full)
+                        .thenRun("wait", "healthy"));
     }
 }

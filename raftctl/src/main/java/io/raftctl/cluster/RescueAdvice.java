@@ -28,7 +28,7 @@ record RescueAdvice(ClusterView view) {
         return view.voters().surplus(node -> !node.isBeyondRepair()) < 0;
     }
 
-    /** Puts the backup before the steps for a cluster without a leader, if it needs one. */
+    /** Puts the backup before the steps for a cluster that takes no writes, if it needs one. */
     List<Step> before(List<Step> steps) {
         if (lostVoters().isEmpty()) {
             return steps;
@@ -61,19 +61,16 @@ record RescueAdvice(ClusterView view) {
             return List.of(BACKUP);
         }
         List<Step> steps = new ArrayList<>(List.of(BACKUP, resume));
+        List<String> all = view.members().stream().map(NodeView::name).toList();
         if (view.voters().surplus(voter -> !voter.hasLostDirectory()) >= 0) {
-            // Such a cluster still acknowledges writes, which the first backup lacks.
             steps.add(Step.of("remove that cause").thenRun("wait", "healthy"));
-            steps.add(Step.of("only if you cannot: stop all clients, and then:")
-                    .command("snapshot", "save", FILE, "--stale", "--overwrite")
+            steps.add(Step.deed(Deed.STOP, "only if you cannot: stop all nodes", all)
                     .otherwise());
+        } else {
+            steps.add(Step.deed(Deed.STOP, "stop all nodes", all));
         }
         Collections.addAll(
                 steps,
-                Step.deed(
-                        Deed.STOP,
-                        "stop all nodes",
-                        view.members().stream().map(NodeView::name).toList()),
                 Step.of("on the host of " + id + ":")
                         .command(
                                 "snapshot",

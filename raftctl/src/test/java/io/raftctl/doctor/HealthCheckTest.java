@@ -172,7 +172,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void restoreOfAClusterThatStillTakesWritesComesAfterItsClientsHaveStopped() {
+    void stuckRepairsCallForABackupFirstAndARestoreLast() {
         FactsFixture cluster = new FactsFixture();
         for (String id : List.of("n1", "n2", "n3")) {
             cluster.node(id, status -> status.addAlarms("FILES_LOST").setRepairStuck(true));
@@ -185,9 +185,8 @@ class HealthCheckTest {
                 .containsSubsequence(
                         "snapshot save",
                         "remove that cause",
-                        "stop all clients",
-                        "--overwrite",
-                        "snapshot restore",
-                        "do not stop any node");
+                        "only if you cannot: stop all nodes",
+                        "snapshot restore")
+                .doesNotContain("free disk space");
     }
 }

@@ -26,15 +26,18 @@ final class DiskPressure {
         this.machine = machine;
     }
 
-    /** Begins a turn. */
-    void advance(long time, SnapshotCoordinator snapshots) {
+    /**
+     * Begins a turn. A node whose repair is stuck reports no room for entries, because its next
+     * start could not use them.
+     */
+    void advance(long time, SnapshotCoordinator snapshots, LostFiles lost) {
         now = time;
         DiskPlan plan = storage.plan(machine.state().storedBytes());
         if (!storage.isFull() && plan.optionalBytes() > 0) {
             hasGrace = true;
             graceEnd = now + GRACE;
         }
-        raft.diskSpace().report(isFull());
+        raft.diskSpace().report(isFull() || lost.stage() == LostFiles.Stage.STUCK);
 
         long first = storage.cutFor(plan.logTarget());
         Snapshot newest = raft.snapshot();

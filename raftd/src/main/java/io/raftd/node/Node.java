@@ -262,7 +262,7 @@ public final class Node {
         diskWatch.advance(now);
         if (cluster != null) {
             cluster.raft.advance(now, wallMillis);
-            cluster.pressure.advance(now, cluster.snapshots);
+            cluster.pressure.advance(now, cluster.snapshots, cluster.repair.status());
         }
         for (Input next = inbox.poll(); next != null; next = inbox.poll()) {
             take(next);

@@ -118,8 +118,8 @@ final class PendingRequests {
         boolean othersSuffice = full.equals(List.of(raft.self()))
                 && raft.configuration().current().voters().size() > 2;
         return othersSuffice
-                ? "the disk of the leader is full; next: raftctl leader transfer"
-                : "no disk space left on " + names(full) + "; next: free some space there";
+                ? "the disk of the leader is full or unusable; next: raftctl leader transfer"
+                : "no usable disk space left on " + names(full) + "; next: raftctl doctor";
     }
 
     private void accept(Input.Propose request) {

@@ -19,8 +19,10 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message;
+import io.raftd.sim.SimFiles.Operation;
 import io.raftd.testing.TestRun;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -176,6 +178,45 @@ class LostFilesScenarioTest {
         node.files().setFree(SimFiles.AMPLE_SPACE);
         cluster.await("it has its files", 10 * SECOND, () -> stage(node) == Stage.NONE);
         restartAll(cluster);
+    }
+
+    @Test
+    void writesNeedAQuorumWhoseRepairIsNotStuck() {
+        Scenario cluster = new Scenario(SimPlan.withShortTail(1, 3));
+        SimNode first = cluster.leader();
+        fill(cluster, 200);
+        cluster.run(SECOND);
+        getStuck(cluster, first);
+        cluster.run(3 * SECOND);
+        SimNode leader = cluster.leader();
+        assertThat(leader).isNotSameAs(first);
+        fill(cluster, 3);
+
+        SimNode second = cluster.nodes().stream()
+                .filter(node -> node != first && node != leader)
+                .findFirst()
+                .orElseThrow();
+        getStuck(cluster, second);
+        cluster.run(SECOND);
+        CapturedReply<Result> write = cluster.put(leader, "k");
+        cluster.run(SECOND);
+        assertThat(write.refusal()).isEqualTo(Refusal.Reason.NO_SPACE);
+
+        cluster.nodes().forEach(node -> node.files().fail(Set.of(), () -> {}));
+        cluster.await(
+                "they have their files",
+                120 * SECOND,
+                () -> stage(first) == Stage.NONE && stage(second) == Stage.NONE);
+        cluster.run(SECOND);
+        fill(cluster, 3);
+        restartAll(cluster);
+    }
+
+    /** Deletes the node's snapshot, and lets each new one fail although the disk has space. */
+    private static void getStuck(Scenario cluster, SimNode node) {
+        node.files().fail(Set.of(Operation.RENAME), () -> {});
+        files(node, "snap.*").forEach(node.files()::vanish);
+        cluster.await("it is stuck", 60 * SECOND, () -> stage(node) == Stage.STUCK);
     }
 
     @Case("S60/directory")

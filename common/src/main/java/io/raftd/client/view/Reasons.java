@@ -81,7 +81,10 @@ final class Reasons {
         List<String> full = new ArrayList<>();
         Voters<NodeView> withSpace = voters;
         for (NodeView node : view.members()) {
-            if (view.fitness(node) == Fitness.FILES_LOST) {
+            if (view.fitness(node) == Fitness.FILES_LOST && node.isBeyondRepair()) {
+                full.add(node.name());
+                withSpace = withSpace.with(node);
+            } else if (view.fitness(node) == Fitness.FILES_LOST) {
                 voters = voters.with(node);
                 withSpace = withSpace.with(node);
             } else if (view.fitness(node) == Fitness.DISK_FULL) {
@@ -99,7 +102,7 @@ final class Reasons {
             add(
                     Code.WRITES_REFUSED,
                     null,
-                    "writes are refused: no disk space left on " + Phrases.and(full));
+                    "writes are refused: no usable disk space left on " + Phrases.and(full));
         } else if (!voters.canCommit()) {
             Margin margin = voters.margin();
             add(

@@ -46,7 +46,10 @@ record Replication(ClusterView view, long maxLag) {
             return Fitness.REBUILDING;
         }
         PeerStatus.Pace pace = view.pace(node);
-        if (pace.getStalledMs() > pace.getLimitMs() && node.transfer() == null) {
+        // The leader sends no entries to a node whose repair is stuck.
+        if (pace.getStalledMs() > pace.getLimitMs()
+                && node.transfer() == null
+                && !node.isBeyondRepair()) {
             return Fitness.STALLED;
         }
         if (alarms.contains(AlarmCode.FILES_LOST)) {

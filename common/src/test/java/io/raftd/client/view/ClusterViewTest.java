@@ -183,7 +183,19 @@ class ClusterViewTest {
                 .contains(new Reason(
                         Code.WRITES_REFUSED,
                         null,
-                        "writes are refused: no disk space left on n2 and n3"));
+                        "writes are refused: no usable disk space left on n2 and n3"));
+    }
+
+    @Test
+    void writesAreRefusedOnlyOnceMostRepairsAreStuck() {
+        Status.Builder second =
+                status("n2", 3).setLeader("n1").addAlarms("FILES_LOST").setRepairStuck(true);
+        Status.Builder third = status("n3", 3).setLeader("n1").addAlarms("FILES_LOST");
+        assertThat(codes(viewOf(leader("n1", 3), answer(second), answer(third))))
+                .doesNotContain(Code.WRITES_REFUSED);
+        third.setRepairStuck(true);
+        assertThat(codes(viewOf(leader("n1", 3), answer(second), answer(third))))
+                .contains(Code.WRITES_REFUSED);
     }
 
     @Test
