@@ -1,12 +1,23 @@
 # shellcheck shell=bash
-# Runs the steps of .ci/release and .ci/soak. Such a script defines:
+# Runs the steps of .ci/release and .ci/soak, and takes their first argument. Such a script defines:
 #   stages  its steps. In a stage 'A B | C', the step C, which mostly waits, runs beside A and B.
-#   again   its command line without steps
+#   again   its command line without arguments
 #   run     a function that runs one step, and passes further arguments to Maven
-#   usage   a function that exits with an error
-. .ci/lib.sh
 : "${stages:?}" "${again:?}"
 read -ra all <<<"${stages[*]//|/}"
+
+usage() {
+    printf '%s\n' "$1" "usage: $0 ETCD [STEP...]" "  ETCD is the path of the etcd program" \
+        "  STEP is one of: ${all[*]}" >&2
+    exit 2
+}
+(($#)) || usage "ETCD is missing"
+[[ -f $1 && -x $1 ]] || usage "'$1' is not a program"
+etcd=$(readlink -f "$1")
+again+=" $etcd"
+shift
+cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
+. .ci/lib.sh
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftd-release
 commit=$(git rev-parse HEAD)
@@ -28,6 +39,12 @@ attempt() {
         if unchanged; then touch "$passed/$name"; fi
     fi
     printf '%-12s  %-13s  %3d min\n' "$name" "$result" $(((SECONDS - start) / 60)) >>"$logs/results"
+}
+
+# Runs the suite $1. Further arguments go to Maven.
+run_suite() {
+    maven verify "-Dsuite=$1" -Drequire.root=true "-Detcd.binary=$etcd" \
+        "-Dreleased=$cache/released" "${@:2}"
 }
 
 # Runs a step in the current directory.

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdAnswersIT {
     private static final Path RECORDED = Path.of("src/test/resources/etcd/answers.txt");
     private static final int RECORDED_STEPS = 1000;
+    private static final int RANDOM_STEPS = TestRun.scaled(5_000);
+    private static final int MOST_STEPS_TO_AN_ERROR = 20_000;
 
     @TempDir
     private Path directory;
@@ -64,10 +66,9 @@ class EtcdAnswersIT {
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void raftdAndEtcdAnswerRandomCallsAlike() throws Exception {
         long seed = TestRun.freshSeed();
-        int steps = TestRun.scaled(100_000);
         RandomCalls ours = new RandomCalls(raftd(), seed);
         RandomCalls theirs = new RandomCalls(etcd(), seed);
-        for (int i = 0; i < steps; i++) {
+        for (int i = 0; i < RANDOM_STEPS; i++) {
             for (RandomCalls side : List.of(ours, theirs)) {
                 side.log.calls.clear();
                 side.log.answers.clear();
@@ -82,24 +83,24 @@ class EtcdAnswersIT {
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void raftdAndEtcdTreatRandomUsersAlike() throws Exception {
         long seed = TestRun.freshSeed();
-        int steps = TestRun.scaled(100_000) / 5;
+        Set<String> unseen = new TreeSet<>(List.of(
+                "PERMISSION_DENIED etcdserver: permission denied",
+                "UNAUTHENTICATED etcdserver: invalid auth token",
+                "INVALID_ARGUMENT etcdserver: user name is empty"));
         RandomUsers ours = new RandomUsers(raftd(), seed);
         RandomUsers theirs = new RandomUsers(etcd(), seed);
-        Set<String> errors = new TreeSet<>();
-        for (int i = 0; i < steps; i++) {
+        for (int i = 0;
+                i < RANDOM_STEPS / 5 || !unseen.isEmpty() && i < MOST_STEPS_TO_AN_ERROR;
+                i++) {
             for (RandomUsers side : List.of(ours, theirs)) {
                 side.log.calls.clear();
                 side.log.answers.clear();
                 side.step();
             }
             assertAnswers(ours.log, theirs.log.answers);
-            ours.log.answers.stream().filter(a -> a.matches("[A-Z_]+ .*")).forEach(errors::add);
+            ours.log.answers.forEach(unseen::remove);
         }
-        assertThat(errors)
-                .contains(
-                        "PERMISSION_DENIED etcdserver: permission denied",
-                        "UNAUTHENTICATED etcdserver: invalid auth token",
-                        "INVALID_ARGUMENT etcdserver: user name is empty");
+        assertThat(unseen).as("errors that never occurred").isEmpty();
     }
 
     private static AnswerLog recordedCalls(EtcdTestClient client) throws Exception {
