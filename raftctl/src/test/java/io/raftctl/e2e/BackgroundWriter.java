@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes keys one by one in the background. Tests use it to check that no acknowledged write is
@@ -34,13 +35,23 @@ final class BackgroundWriter implements AutoCloseable {
     private final List<String> keys = new ArrayList<>();
     private final CompletableFuture<Void> loop;
 
+    /** Writes as fast as it can, so that a kill meets a write in flight. */
     BackgroundWriter(ProcessCluster cluster) {
-        this.cluster = cluster;
-        ClusterClient client = cluster.client(Duration.ofSeconds(60));
-        this.loop = CompletableFuture.runAsync(() -> write(client));
+        this(cluster, Duration.ZERO);
     }
 
-    private void write(ClusterClient client) {
+    /** Makes at most 50 writes a second, which leaves the cores to a long procedure. */
+    static BackgroundWriter paced(ProcessCluster cluster) {
+        return new BackgroundWriter(cluster, Duration.ofMillis(20));
+    }
+
+    private BackgroundWriter(ProcessCluster cluster, Duration pause) {
+        this.cluster = cluster;
+        ClusterClient client = cluster.client(Duration.ofSeconds(60));
+        this.loop = CompletableFuture.runAsync(() -> write(client, pause));
+    }
+
+    private void write(ClusterClient client, Duration pause) {
         try (client) {
             for (int i = 0; !stop.get(); i++) {
                 String key = "key-%d-%06d".formatted(number, i);
@@ -49,6 +60,7 @@ final class BackgroundWriter implements AutoCloseable {
                 assertThat(outcome.ok()).as("put %s: %s", key, outcome).isTrue();
                 keys.add(key);
                 acknowledged.incrementAndGet();
+                LockSupport.parkNanos(pause.toNanos());
             }
         }
     }

@@ -38,8 +38,9 @@ final class LockJobs implements AutoCloseable {
 
     Map<String, String> environment() {
         Map<String, String> variables = new HashMap<>(cluster.environment());
-        variables.put("PATH", Launchers.ROOT.resolve("raftctl/bin") + ":/usr/bin:/bin");
-        variables.put("JAVA_HOME", System.getProperty("java.home"));
+        variables.put("PATH", Launchers.ROOT.resolve("raftctl/bin") + ":" + System.getenv("PATH"));
+        // The launcher must find the Java of the build, for which it has a start-up archive.
+        variables.put("JAVA_HOME", System.getenv().getOrDefault("JAVA_HOME", ""));
         variables.put("RAFTCTL_NODE_FILES", "/dev/null");
         variables.put("RAFTCTL_TIMEOUT", "30s");
         return variables;

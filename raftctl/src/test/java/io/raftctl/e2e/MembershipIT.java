@@ -26,7 +26,7 @@ class MembershipIT {
     @Test
     void membershipChangesUnderLoadLoseNoWrites() throws IOException {
         daemons.bootstrap(1);
-        try (BackgroundWriter writer = new BackgroundWriter(daemons)) {
+        try (BackgroundWriter writer = BackgroundWriter.paced(daemons)) {
             writer.awaitMore(5);
             add(writer, "n2");
             add(writer, "n3");

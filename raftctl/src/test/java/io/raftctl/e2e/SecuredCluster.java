@@ -75,12 +75,12 @@ public record SecuredCluster(OperatedCluster daemons, Path directory, String cli
      * no write fails or is lost.
      */
     public void migrateFromPlain() {
-        try (BackgroundWriter plain = new BackgroundWriter(daemons)) {
+        try (BackgroundWriter plain = BackgroundWriter.paced(daemons)) {
             restartEach(daemons, plain, "--accept-plain");
             assertThat(inside("status").out()).contains("n1 accepts connections without TLS");
             plain.check();
         }
-        try (BackgroundWriter secured = new BackgroundWriter(this)) {
+        try (BackgroundWriter secured = BackgroundWriter.paced(this)) {
             restartEach(this, secured);
             secured.check();
         }

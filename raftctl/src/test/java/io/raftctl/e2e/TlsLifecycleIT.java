@@ -38,7 +38,7 @@ class TlsLifecycleIT {
         TlsAccessIT.assertDenied(cluster, "status", "does not use TLS", "'admin'", "--tls off");
         cluster.migrateFromPlain();
 
-        try (BackgroundWriter load = new BackgroundWriter(cluster)) {
+        try (BackgroundWriter load = BackgroundWriter.paced(cluster)) {
             load.awaitMore(20);
             cluster.tls("renew");
             cluster.deploy(SecuredCluster.IDS);

@@ -21,8 +21,10 @@ class LocaleIT {
             root=$1
             install=$PWD/'Prüfung (1)'
             mkdir -p "$install/raftctl/target/run/1" 'Überprüfung (1)'
-            cp -R "$root/common" "$root/raftd" "$install"
-            cp -R "$root/raftctl/bin" "$install/raftctl"
+            for module in common raftd raftctl; do
+                mkdir -p "$install/$module"
+                cp -R "$root/$module/bin" "$install/$module"
+            done
             cp -R "$root/raftctl/target/stage/lib" "$install/raftctl/target/run/1"
             ln -s run/1 "$install/raftctl/target/stage"
             cd 'Überprüfung (1)'
