@@ -456,12 +456,13 @@ class LockIT {
     void standbyStartsItsCommandAfterItsInstallationIsGone() throws Exception {
         CompletableFuture<?> holder = jobs.start("lock upgrade", "echo up >held; " + UNTIL_GO);
         jobs.awaitLines("held", 1);
-        String copy = "mkdir -p opt/java; cp -RL \"$1\" opt/lib; cd \"$JAVA_HOME\";"
-                + " cp -RL bin conf lib \"$OLDPWD/opt/java\"; cd \"$OLDPWD\"; shift;"
+        String copy = "mkdir -p opt/java; cp -RL \"$1\" opt/lib; cd \"$2\";"
+                + " cp -RL bin conf lib \"$OLDPWD/opt/java\"; cd \"$OLDPWD\"; shift 2;"
                 + " exec opt/java/bin/java -cp 'opt/lib/*' io.raftctl.Main \"$@\"";
         String jars = Launchers.ROOT.resolve("raftctl/target/stage/lib").toString();
+        String java = System.getProperty("java.home");
         Process standby = jobs.execute(
-                "sh", "-c", copy, "-", jars, "lock", "upgrade", "--", "sh", "-c", "exit 42");
+                "sh", "-c", copy, "-", jars, java, "lock", "upgrade", "--", "sh", "-c", "exit 42");
         jobs.awaitWaiters("upgrade", 1);
         jobs.assertExit(jobs.execute("rm", "-r", "opt"), 0);
         Files.createFile(directory.resolve("go"));
