@@ -110,7 +110,9 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         String after = " after " + Phrases.duration(timeout.toMillis());
         if (!view.isAnswered()) {
             return probe.noAnswer(view, ErrorCode.WAIT_TIMED_OUT)
-                    .withMessage("no node answers" + after);
+                    .withMessage("no node answers" + after)
+                    .withDetails(List.of("a starting node answers only when it has loaded its data;"
+                            + " --timeout gives it longer"));
         }
         String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
         List<String> details = new ArrayList<>();

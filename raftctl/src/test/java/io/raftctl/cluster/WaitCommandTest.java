@@ -122,6 +122,17 @@ class WaitCommandTest {
     }
 
     @Test
+    void silentClusterMayStillBeLoading() {
+        Cli cli = cluster.cli().on(new HastyMachine()).with("RAFTCTL_TIMEOUT", "");
+        cluster.close();
+
+        Result result = cli.run("wait", "healthy");
+
+        assertThat(result.exit()).isEqualTo(5);
+        assertThat(result.err()).contains("no node answers after", "loaded its data", "--timeout");
+    }
+
+    @Test
     void requiresCondition() {
         assertThat(cluster.cli().run("wait").exit()).isEqualTo(2);
     }
