@@ -58,8 +58,9 @@ run_here() {
 run_apart() {
     local place=$logs/apart
     mkdir -p "$place/bin"
-    printf '#!/bin/sh\nexec unshare --net sh -c %q - %q "$@"\n' 'ip link set lo up && exec "$@"' \
-        "${JAVA_HOME:+$JAVA_HOME/bin/}java" >"$place/bin/java"
+    # Maven points JAVA_HOME at this wrapper, which would give each daemon a namespace too.
+    printf '#!/bin/bash\nJAVA_HOME=%q exec unshare --net sh -c %q - %q "$@"\n' "${JAVA_HOME-}" \
+        'ip link set lo up && exec "$@"' "${JAVA_HOME:+$JAVA_HOME/bin/}java" >"$place/bin/java"
     chmod +x "$place/bin/java"
     [[ -d $place/checkout ]] || copy_sources "$place/checkout" || return
     (cd "$place/checkout" && run_here "$1" "-Djvm=$place/bin/java")
