@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 
@@ -39,6 +40,12 @@ record RescueAdvice(ClusterView view) {
     }
 
     List<Step> of(NodeView node) {
+        Status status = node.status();
+        if (status != null && status.getRepairNeedsCompaction() && view.leaderNode() != null) {
+            return List.of(
+                    Step.of("drop the history, of which " + node.name() + " has lost a part:")
+                            .command("kv", "compact", status.getCoordination().getRevision()));
+        }
         String id = node.name();
         Step resume = Step.note(
                 node.hasLostDirectory()

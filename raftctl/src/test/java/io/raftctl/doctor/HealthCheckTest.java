@@ -172,6 +172,25 @@ class HealthCheckTest {
     }
 
     @Test
+    void repairsThatLackTheHistoryCallForACompaction() {
+        FactsFixture cluster = new FactsFixture();
+        for (String id : List.of("n1", "n2", "n3")) {
+            cluster.node(
+                    id,
+                    status -> status.addAlarms("FILES_LOST")
+                            .setRepairStuck(true)
+                            .setRepairNeedsCompaction(true)
+                            .getCoordinationBuilder()
+                            .setRevision(77));
+        }
+        assertThat(ClusterProblems.of(cluster.facts().now()))
+                .filteredOn(problem -> problem.critical())
+                .hasSize(3)
+                .allSatisfy(problem -> assertThat(Steps.firstCommand(problem.steps()))
+                        .containsExactly("kv", "compact", "77"));
+    }
+
+    @Test
     void stuckRepairsCallForABackupFirstAndARestoreLast() {
         FactsFixture cluster = new FactsFixture();
         for (String id : List.of("n1", "n2", "n3")) {

@@ -140,9 +140,11 @@ final class FileRepair {
         }
         String obstacle =
                 diskFull ? "the disk is full" : snapshotsFail() ? snapshots.problem() : null;
-        return obstacle == null
-                ? new LostFiles(Stage.REWRITING, named())
-                : new LostFiles(Stage.STUCK, named() + "; " + obstacle);
+        if (obstacle == null) {
+            return new LostFiles(Stage.REWRITING, named());
+        }
+        Stage stage = !diskFull && snapshots.missesChanges() ? Stage.NEEDS_COMPACTION : Stage.STUCK;
+        return new LostFiles(stage, named() + "; " + obstacle);
     }
 
     private boolean snapshotsFail() {

@@ -17,13 +17,15 @@ public record LostFiles(Stage stage, String text) {
         REWRITING,
         /** That keeps failing. */
         STUCK,
+        /** That fails until the history is compacted, so the node must go on taking entries. */
+        NEEDS_COMPACTION,
         /** The directory or its identity is gone. The node takes no part in its cluster. */
         DIRECTORY
     }
 
     /** Returns whether the node's memory has data that it cannot store. */
     public boolean isBeyondRepair() {
-        return stage == Stage.STUCK || stage == Stage.DIRECTORY;
+        return stage != Stage.NONE && stage != Stage.REWRITING;
     }
 
     /** Is told, on the event loop, what becomes of a node's files. */

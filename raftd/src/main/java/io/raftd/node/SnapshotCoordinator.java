@@ -4,6 +4,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.names.SnapshotStep;
 import io.raftd.node.port.Input.ReadSnapshot;
 import io.raftd.node.port.Input.TakeSnapshot;
+import io.raftd.node.port.MissingChanges;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -83,6 +84,7 @@ final class SnapshotCoordinator {
     private long neededToStart;
 
     private long failures;
+    private boolean missesChanges;
 
     /** An immutable view of the state that will be written as a snapshot. */
     private record View(SnapshotPoint point, StateMachine.View state) {}
@@ -115,6 +117,11 @@ final class SnapshotCoordinator {
     /** Returns how many attempts to take a snapshot have failed. */
     long failures() {
         return failures;
+    }
+
+    /** Returns whether the last of those failures was for {@link MissingChanges}. */
+    boolean missesChanges() {
+        return missesChanges;
     }
 
     /** Has a snapshot taken at full speed, unless the newest reaches this index. */
@@ -383,6 +390,7 @@ final class SnapshotCoordinator {
                 failure -> {
                     taking = null;
                     failures++;
+                    missesChanges = failure instanceof MissingChanges;
                     view.state.close();
                     problem = "cannot take a snapshot: " + FileProblem.reason(failure);
                     failedAt = turnAt;

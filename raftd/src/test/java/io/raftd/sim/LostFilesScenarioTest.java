@@ -7,12 +7,15 @@ import static io.raftd.sim.Scenario.status;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.SessionStamp;
 import io.raftd.names.MemberState;
 import io.raftd.node.LostFiles.Stage;
 import io.raftd.node.port.Input;
@@ -28,6 +31,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulated scenarios in which another program deletes or cuts the files of running nodes. */
 class LostFilesScenarioTest {
@@ -210,6 +214,46 @@ class LostFilesScenarioTest {
         cluster.run(SECOND);
         fill(cluster, 3);
         restartAll(cluster);
+    }
+
+    /** Below level 4, a snapshot contains the history. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void compactionCuresARepairThatLacksTheHistory(int victims) {
+        Scenario cluster = Scenario.forCoordination(1L << 30);
+        cluster.nodes().forEach(node -> node.install(MvccCommand.LARGE_HISTORY_LEVEL));
+        cluster.world().settle();
+        commit(cluster, new MvccCommand.LimitHistory(MvccCommand.SMALL_HISTORY_BYTES));
+        fill(cluster, 300);
+        cluster.run(SECOND);
+        List<SimNode> struck = victims == 1 ? cluster.followers().subList(0, 1) : cluster.nodes();
+        for (SimNode node : struck) {
+            files(node, "(history|snapshots)/.*").forEach(node.files()::vanish);
+        }
+        cluster.await(
+                "they cannot go on",
+                60 * SECOND,
+                () -> struck.stream().allMatch(node -> stage(node) == Stage.NEEDS_COMPACTION));
+        cluster.run(3 * SECOND);
+
+        long revision = requireNonNull(cluster.leader().process())
+                .services()
+                .store()
+                .reader()
+                .revision();
+        commit(cluster, new MvccCommand.Compact(revision));
+        cluster.await(
+                "they have their files",
+                60 * SECOND,
+                () -> struck.stream().allMatch(node -> stage(node) == Stage.NONE));
+        restartAll(cluster);
+    }
+
+    private static void commit(Scenario cluster, MvccCommand command) {
+        CapturedReply<Result> reply = new CapturedReply<>();
+        byte[] encoded = CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
+        cluster.leader().offer(new Input.Propose(encoded, MvccCommand.LEVEL, reply));
+        cluster.await("the command succeeds", 5 * SECOND, () -> reply.value() != null);
     }
 
     /** Deletes the node's snapshot, and lets each new one fail although the disk has space. */

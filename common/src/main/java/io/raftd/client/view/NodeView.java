@@ -139,6 +139,11 @@ public record NodeView(
         return status != null && isBeyondRepair(status);
     }
 
+    /** Returns whether the node has told the leader that it cannot use further entries. */
+    boolean declinesEntries() {
+        return status != null && status.getRepairStuck() && !status.getRepairNeedsCompaction();
+    }
+
     static boolean isBeyondRepair(Status node) {
         return node.getRepairStuck() || hasLostDirectory(node);
     }

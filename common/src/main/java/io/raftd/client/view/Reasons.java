@@ -81,7 +81,7 @@ final class Reasons {
         List<String> full = new ArrayList<>();
         Voters<NodeView> withSpace = voters;
         for (NodeView node : view.members()) {
-            if (view.fitness(node) == Fitness.FILES_LOST && node.isBeyondRepair()) {
+            if (view.fitness(node) == Fitness.FILES_LOST && node.declinesEntries()) {
                 full.add(node.name());
                 withSpace = withSpace.with(node);
             } else if (view.fitness(node) == Fitness.FILES_LOST) {

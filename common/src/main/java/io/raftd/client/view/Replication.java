@@ -46,10 +46,9 @@ record Replication(ClusterView view, long maxLag) {
             return Fitness.REBUILDING;
         }
         PeerStatus.Pace pace = view.pace(node);
-        // The leader sends no entries to a node whose repair is stuck.
         if (pace.getStalledMs() > pace.getLimitMs()
                 && node.transfer() == null
-                && !node.isBeyondRepair()) {
+                && !node.declinesEntries()) {
             return Fitness.STALLED;
         }
         if (alarms.contains(AlarmCode.FILES_LOST)) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.KeyTree;
 import io.raftd.node.port.HistoryFiles;
+import io.raftd.node.port.MissingChanges;
 import java.io.IOException;
 import java.util.List;
 
@@ -139,7 +140,7 @@ public final class HistorySnapshot implements AutoCloseable {
                 throw new UnreadableChange(start, "the disk had no room for earlier changes");
             }
         } catch (UnreadableChange e) {
-            throw new IOException(
+            throw new MissingChanges(
                     e.getMessage() + "; to drop that part of the history, run"
                             + " 'raftctl kv compact REVISION' with the current revision",
                     e);

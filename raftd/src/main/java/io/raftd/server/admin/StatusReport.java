@@ -184,7 +184,8 @@ public final class StatusReport {
                     : AlarmCode.FILES_LOST;
             status.addAlarms(code.word())
                     .setLostFiles(lost.text())
-                    .setRepairStuck(lost.stage() == LostFiles.Stage.STUCK);
+                    .setRepairStuck(code == AlarmCode.FILES_LOST && lost.isBeyondRepair())
+                    .setRepairNeedsCompaction(lost.stage() == LostFiles.Stage.NEEDS_COMPACTION);
         }
         if (!now.snapshots().damage().isEmpty()) {
             status.addAlarms(AlarmCode.SNAPSHOT_DAMAGED.word())

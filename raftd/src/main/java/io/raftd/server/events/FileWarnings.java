@@ -33,7 +33,7 @@ public final class FileWarnings implements LostFiles.Listener {
         switch (lost.stage()) {
             case NONE -> recovered();
             case REWRITING -> warn(lost.text(), "writing the state anew from memory", keepAway);
-            case STUCK -> warn(lost.text(), "the next start would fail", doctor);
+            case STUCK, NEEDS_COMPACTION -> warn(lost.text(), "the next start would fail", doctor);
             case DIRECTORY ->
                 warn(lost.text(), "this node no longer takes part in its cluster", doctor);
         }
