@@ -60,8 +60,8 @@ final class CommittedChanges {
     }
 
     /**
-     * Applies an entry that a node has applied. Does nothing if another node applied the entry
-     * first.
+     * Applies an entry that a node is applying. Does nothing if a node has begun with the entry
+     * before.
      */
     void applied(Entry entry) {
         if (entry.index() <= applied) {

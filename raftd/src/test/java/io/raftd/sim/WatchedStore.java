@@ -61,12 +61,13 @@ final class WatchedStore implements StateMachine {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
         }
+        // Readers see each complete revision, even while its entry still expires further leases.
+        coordination.applied(entry);
         LongSupplier changes = StoreProbe.countChanges(store);
         CommandResult result = store.apply(entry, quota);
         checkTurn(quota, changes.getAsLong());
         if (result != null) {
             watched.applied(entry, result, store.digest());
-            coordination.applied(entry);
             coordination.history().check(store.reader());
         }
         return result;
