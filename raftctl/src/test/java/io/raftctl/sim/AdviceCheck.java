@@ -7,6 +7,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
+import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimFiles;
@@ -135,6 +136,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 case MEND_DISK -> {
                     node.hangDisk(false);
                     node.resetDisk();
+                    outwaitSnapshotAlarm(node);
                 }
                 case MEND_LINK -> truth.troubles().mendLinks(nodes);
                 case ADD_MEMORY -> {
@@ -149,6 +151,14 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         }
         pause(SECOND / 10);
         return done;
+    }
+
+    /** The advice says that the alarm ends an hour after the node has a sound snapshot. */
+    private void outwaitSnapshotAlarm(SimNode node) {
+        NodeStatus status = node.status();
+        if (status != null && !status.snapshots().damage().isEmpty()) {
+            pause(3600 * SECOND);
+        }
     }
 
     /** Starts a node, with the memory, the space and the log that its own errors ask for. */
