@@ -38,15 +38,24 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                     health);
             return;
         }
+        List<JsonObject> reasons = health.objects("reasons");
         Violation.unless(
-                health.exit() == 0 || !truth.isSound(),
+                health.exit() == 0
+                        || !truth.isSound()
+                        || !reasons.isEmpty() && reasons.stream().allMatch(this::recallsDamage),
                 "The verdict faults a sound cluster: %s",
                 health);
-        health.objects("reasons").forEach(reason -> checkBlame(reason, health));
+        reasons.forEach(reason -> checkBlame(reason, health));
         checkNamed(health);
         if (random.withProbability(0.4)) {
             checkTolerance(health);
         }
+    }
+
+    /** The alarm for a damaged snapshot outlasts the repair. */
+    private boolean recallsDamage(JsonObject reason) {
+        return text(reason, "code").equals("snapshot_damaged")
+                && truth.world().node(text(reason, "node")).damage().hadRottenSnapshot();
     }
 
     private void checkBlame(JsonObject reason, Workstation.Result health) {
@@ -55,6 +64,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         Violation.unless(
                 node.isEmpty()
                         || code.equals("not_serving")
+                        || recallsDamage(reason)
                         || truth.isTroubled(truth.world().node(node)),
                 "The verdict blames a sound node, %s: %s",
                 node,

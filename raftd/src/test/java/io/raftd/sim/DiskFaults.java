@@ -215,6 +215,7 @@ public final class DiskFaults {
         } else {
             byte[] bytes = random.pick(snapshots);
             bytes[random.below(bytes.length)] ^= 1;
+            node.damage().snapshotRotted();
         }
         node.files().replace(image.files);
         node.damage().startDamaged(good);

@@ -31,6 +31,7 @@ public final class SimDamage {
     /** Whether the process has said that it stops for entries which it has lost. */
     private boolean abandonedLog;
 
+    private boolean hadRottenSnapshot;
     private boolean refused;
     /** Whether the files are damaged, although the process has started on them. */
     private boolean awaitsRebuild;
@@ -48,6 +49,14 @@ public final class SimDamage {
     void started(RecoveredState found) {
         awaitsRebuild = found.damage() != null;
         good = awaitsRebuild ? good : null;
+    }
+
+    void snapshotRotted() {
+        hadRottenSnapshot = true;
+    }
+
+    public boolean hadRottenSnapshot() {
+        return hadRottenSnapshot;
     }
 
     boolean hasRefused() {
