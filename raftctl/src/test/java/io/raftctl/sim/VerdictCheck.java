@@ -127,6 +127,16 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                 && member.address().equals(node.address());
     }
 
+    /** A leader hears that a follower's disk has just filled up only in reply to a heartbeat. */
+    private boolean beginsToRefuse(Workstation.Result health) {
+        if (health.objects("reasons").stream()
+                .noneMatch(reason -> text(reason, "code").equals("writes_refused"))) {
+            return false;
+        }
+        truth.world().run(SECOND / 2);
+        return !writer.commitsWithin(SECOND);
+    }
+
     private void checkTolerance(Workstation.Result health) {
         int spare = health.json().getAsJsonObject("quorum").get("canLose").getAsInt();
         List<Member> voters = new ArrayList<>(truth.voters());
@@ -139,6 +149,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
             Violation.unless(
                     truth.isSlow()
                             || !writer.commitsWithin(SECOND)
+                            || beginsToRefuse(health)
                             || truth.troubles().hasAutopilotActedSince(health.startedAt()),
                     "The verdict is too bad: a write commits: %s",
                     health);
