@@ -222,6 +222,7 @@ class RequestDispatcherTest {
                         "lost_files",
                         "disk_usage",
                         "repair_stuck",
+                        "repair_needs_compaction",
                         "state_limited_by",
                         "autopilot",
                         "autopilot_tasks",
