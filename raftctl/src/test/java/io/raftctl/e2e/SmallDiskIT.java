@@ -68,7 +68,8 @@ class SmallDiskIT {
             throws Exception {
         start(1, 1, 1500, history);
         overwrite(10, LARGE, history ? 150 : 330);
-        assertThat(size(files)).isGreaterThan(150 * MIB);
+        // The archive gets its files only after a snapshot, which runs in the background.
+        await().atMost(ProcessCluster.BOUND).until(() -> size(files) > 150 * MIB);
 
         cluster.get("n1").pause();
         volumes.get(0).fill();
