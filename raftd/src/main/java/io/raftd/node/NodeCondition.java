@@ -15,7 +15,8 @@ import io.raftd.raft.model.ReplicaId;
  *     computes this number. Other nodes report 0.
  * @param writesRefused whether this node is the leader and refuses all writes because disks are
  *     full
- * @param writesStalled whether this node is the leader, and too few voters work to commit
+ * @param writesStalled whether this node is the leader, and too few voters work to commit. Whether
+ *     they could elect another leader does not matter.
  */
 public record NodeCondition(
         long lag, boolean caughtUp, int canLose, boolean writesRefused, boolean writesStalled) {
@@ -36,6 +37,8 @@ public record NodeCondition(
                         && commitLag.isCaughtUp(now),
                 leads ? voters.canLose() : 0,
                 leads && !raft.diskSpace().blocking().isEmpty(),
-                leads && !cluster.health.isUncertain() && !voters.canCommit());
+                leads
+                        && !cluster.health.isUncertain()
+                        && voters.surplus(voters.fit()::contains) < 0);
     }
 }

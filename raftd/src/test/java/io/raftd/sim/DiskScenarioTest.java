@@ -8,6 +8,7 @@ import static io.raftd.sim.Scenario.replica;
 import static io.raftd.sim.Scenario.status;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -61,6 +62,25 @@ class DiskScenarioTest {
         leader.startIfDown();
         cluster.world().settle();
         cluster.world().agree();
+    }
+
+    @Test
+    void writesStallOnlyWithoutAQuorumOfDisksAlthoughNobodyCouldBeElected() {
+        Simulator world = Simulator.operated(SimPlan.calm(1, 3), 3, 0, 200);
+        world.run(10 * SECOND);
+        SimNode leader = requireNonNull(world.leader());
+        Incarnation process = requireNonNull(leader.process());
+        List<SimNode> followers =
+                world.nodes().stream().filter(n -> n != leader).toList();
+        world.network()
+                .cutBothWays(followers.get(0).endpoint(), followers.get(1).endpoint());
+        leader.hangDisk(true);
+        world.run(20 * SECOND);
+        assertThat(world.leader()).isSameAs(leader);
+        assertThat(process.condition().writesStalled()).isFalse();
+
+        followers.get(0).hangDisk(true);
+        world.await("writes stall", 20 * SECOND, () -> process.condition().writesStalled());
     }
 
     /** A second fsync would succeed, but would not prove that the data reached the disk. */
