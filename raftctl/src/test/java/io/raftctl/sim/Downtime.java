@@ -119,14 +119,12 @@ final class Downtime {
         restarted.forEach(node -> startedAt.put(node, now));
         SimNode leader = world.leader();
         // A leader that commits its own removal comes and goes between two samples.
-        boolean left = leader == null
-                && open != null
-                && electedTerm > term
-                && world.invariants().committedIndex() > committed;
+        boolean advanced = world.invariants().committedIndex() > committed;
+        boolean left = leader == null && open != null && electedTerm > term && advanced;
         committed = world.invariants().committedIndex();
         if (left) {
             commits(electedTerm, List.of());
-        } else if (leader != null && canCommit(leader)) {
+        } else if (leader != null && canCommit(leader) && (advanced || !stillWaits(leader))) {
             commits(
                     status(leader).term(),
                     world.nodes().stream()
@@ -206,6 +204,12 @@ final class Downtime {
                 && truth.answers(world.leader())) {
             period.leaders.add(world.leader());
         }
+    }
+
+    /** Returns whether an outage goes on although a quorum is back, which must first catch up. */
+    private boolean stillWaits(SimNode leader) {
+        return open != null
+                && status(leader).log().lastIndex() > status(leader).log().commitIndex();
     }
 
     private boolean canCommit(SimNode leader) {
