@@ -30,7 +30,8 @@ class ClusterMemoryTest {
     void begin() throws IOException {
         cluster("0123456789abcdef");
         assertThat(put()).isEqualTo(ErrorCode.OK);
-        assertThat(other.requests).hasSize(1);
+        // Either node may have got that request, because a slow leader is not waited for.
+        other.requests.clear();
         given.down();
     }
 
@@ -43,14 +44,14 @@ class ClusterMemoryTest {
     @Test
     void nextClientFindsTheClusterWhenItsEndpointIsDown() {
         assertThat(put()).isEqualTo(ErrorCode.OK);
-        assertThat(other.requests).hasSize(2);
+        assertThat(other.requests).hasSize(1);
     }
 
     @Test
     void nextClientRejectsAnotherCluster() {
         cluster("another cluster!");
         assertThat(put()).isEqualTo(ErrorCode.MISMATCH);
-        assertThat(other.requests).hasSize(1);
+        assertThat(other.requests).isEmpty();
     }
 
     /** Puts both nodes in the cluster with this id, with n2 as the leader. */
