@@ -3,10 +3,10 @@ package io.raftd.benchmarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -16,8 +16,16 @@ import org.HdrHistogram.Histogram;
  * failed ones is reported.
  */
 final class ClosedLoop implements AutoCloseable {
-    /** What a load achieved, and the CPU time that all nodes together took for an operation. */
-    record Rate(double perSecond, double medianMs, double p999Ms, double cpuMicros) {}
+    /** What a load achieved, and what an operation cost all nodes together. */
+    record Rate(
+            double perSecond,
+            double medianMs,
+            double p999Ms,
+            double cpuMicros,
+            double writtenBytes) {}
+
+    /** What all nodes have used since their start. */
+    record Usage(Duration cpuTime, long writtenBytes) {}
 
     private final Workload workload;
     private final List<Client> clients;
@@ -43,7 +51,7 @@ final class ClosedLoop implements AutoCloseable {
         }
     }
 
-    Rate run(Duration ramp, Duration measured, Supplier<Duration> cpuTime) throws Exception {
+    Rate run(Duration ramp, Duration measured, Callable<Usage> usage) throws Exception {
         long from = System.nanoTime() + ramp.toNanos();
         long until = from + measured.toNanos();
         List<CompletableFuture<Void>> lanes = new ArrayList<>();
@@ -52,19 +60,21 @@ final class ClosedLoop implements AutoCloseable {
             next(clients.get(i % clients.size()), from, until, lanes.get(i));
         }
         TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
-        Duration before = cpuTime.get();
+        Usage before = usage.call();
         TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
-        Duration used = cpuTime.get().minus(before);
+        Usage after = usage.call();
         CompletableFuture.allOf(lanes.toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
         if (failed.getTotalCount() > 0) {
             System.err.println(
                     workload.title() + ": " + failed.getTotalCount() + " requests failed");
         }
+        double done = Math.max(1, micros.getTotalCount());
         return new Rate(
                 micros.getTotalCount() * 1e9 / measured.toNanos(),
                 micros.getValueAtPercentile(50) / 1e3,
                 micros.getValueAtPercentile(99.9) / 1e3,
-                used.toNanos() / 1e3 / Math.max(1, micros.getTotalCount()));
+                after.cpuTime.minus(before.cpuTime).toNanos() / 1e3 / done,
+                (after.writtenBytes - before.writtenBytes) / done);
     }
 
     private void next(Client client, long from, long until, CompletableFuture<Void> lane) {

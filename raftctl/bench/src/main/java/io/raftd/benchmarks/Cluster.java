@@ -82,7 +82,7 @@ final class Cluster implements AutoCloseable {
 
     ClosedLoop.Rate load(Workload workload, Duration ramp, Duration measured) throws Exception {
         try (ClosedLoop loop = connect(workload)) {
-            return loop.run(ramp, measured, this::cpuTime);
+            return loop.run(ramp, measured, this::usage);
         }
     }
 
@@ -96,10 +96,11 @@ final class Cluster implements AutoCloseable {
         return new ClosedLoop(workload, clients);
     }
 
-    private Duration cpuTime() {
-        return Stream.of(nodes)
+    private ClosedLoop.Usage usage() throws IOException {
+        Duration cpuTime = Stream.of(nodes)
                 .map(node -> node.info().totalCpuDuration().orElseThrow())
                 .reduce(Duration.ZERO, Duration::plus);
+        return new ClosedLoop.Usage(cpuTime, Programs.writtenBytes(pids()));
     }
 
     /** Returns the median time from killing the leader to the next successful write. */

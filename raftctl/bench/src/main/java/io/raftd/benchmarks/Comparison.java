@@ -30,6 +30,7 @@ final class Comparison {
     private final Pace pace;
     private final Figures rates = new Figures("Operations a second");
     private final Figures cpu = new Figures("CPU time of all nodes for one (µs)");
+    private final Figures written = new Figures("Bytes that all nodes write for one (KB)");
     private final Figures others = new Figures("Figure");
 
     Comparison(Path directory, Pace pace) {
@@ -54,7 +55,7 @@ final class Comparison {
                 }
             }
         }
-        return List.of(rates, cpu, others);
+        return List.of(rates, cpu, written, others);
     }
 
     /** Returns the list from another start. The starts of the rounds are spread evenly. */
@@ -83,6 +84,9 @@ final class Comparison {
         for (Workload workload : loads) {
             ClosedLoop.Rate rate = cluster.load(workload, RAMP, pace.measured());
             add(workload.title(), name, rate);
+            if (workload.kind() == Workload.Kind.PUT) {
+                written.add(workload.title(), name, rate.writtenBytes() / 1000);
+            }
             if (workload == Workload.W1) {
                 others.add("Median time of a lone write (ms)", name, rate.medianMs());
             }

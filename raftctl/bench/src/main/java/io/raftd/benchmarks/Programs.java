@@ -50,13 +50,28 @@ final class Programs {
     static double mostMemoryMib(List<Long> pids, String field) throws IOException {
         long most = 0;
         for (long pid : pids) {
-            for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-                if (line.startsWith(field + ":")) {
-                    most = Math.max(most, Long.parseLong(line.replaceAll("\\D", "")));
-                }
-            }
+            most = Math.max(most, number(pid, "status", field));
         }
         return most / 1024.0;
+    }
+
+    /** Returns how many bytes these processes have given the disk to write, in whole pages. */
+    static long writtenBytes(List<Long> pids) throws IOException {
+        long sum = 0;
+        for (long pid : pids) {
+            sum += number(pid, "io", "write_bytes");
+        }
+        return sum;
+    }
+
+    private static long number(long pid, String file, String field) throws IOException {
+        Path path = Path.of("/proc/" + pid, file);
+        for (String line : Files.readAllLines(path)) {
+            if (line.startsWith(field + ":")) {
+                return Long.parseLong(line.replaceAll("\\D", ""));
+            }
+        }
+        throw new IOException(path + " has no " + field);
     }
 
     /** Kills the nodes, and deletes this run's directory. */
