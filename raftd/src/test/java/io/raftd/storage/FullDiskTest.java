@@ -45,6 +45,17 @@ class FullDiskTest {
         assertThat(d.storage().isFull()).isFalse();
     }
 
+    @Test
+    void writeThatStillFitsDoesNotEndTheAlarm() {
+        d.append(1, 10).idle().idle().idle().idle();
+        d.files.limit(d.files.used());
+        while (!d.storage().isFull()) {
+            d.append(1, 100).idle();
+        }
+        assertThat(d.append(1, 100).storage().isFull()).isTrue();
+        assertThat(d.append(1, 2000).storage().isFull()).isTrue();
+    }
+
     @Case("S42")
     @Test
     void keepsActiveSegmentWhenNewSegmentDoesNotFit() {

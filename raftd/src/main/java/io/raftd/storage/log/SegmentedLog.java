@@ -37,6 +37,9 @@ public final class SegmentedLog {
     private static final int BATCH = 256 << 10;
     private static final int MAX_AHEAD = 4 << 20;
 
+    /** The average size of a batch up to which zeros save more time than they take. */
+    private static final int SMALL_BATCH = 8 << 10;
+
     private final FailStopFiles disk;
     private final UUID cluster;
     private final long segmentSize;
@@ -59,6 +62,9 @@ public final class SegmentedLog {
      * record is durable.
      */
     private boolean endsWithMark;
+
+    /** A moving average of the size of the last batches. */
+    private long averageBatch;
 
     private long segmentLimit = Long.MAX_VALUE;
     private boolean full;
@@ -176,8 +182,9 @@ public final class SegmentedLog {
         flush();
         disk.fsync(active().file());
         endsWithMark = false;
-        if (bytes < step / 16) {
-            keepAhead(ahead / 2);
+        averageBatch += (bytes - averageBatch) / 8;
+        if (bytes < step / 16 && averageBatch < SMALL_BATCH) {
+            keepAhead(neededAhead());
             freeBytes = disk.freeBytes();
         } else {
             checkFreeSpace();
@@ -459,7 +466,12 @@ public final class SegmentedLog {
      */
     private void checkFreeSpace() {
         freeBytes = disk.freeBytes();
-        full = reserved() + freeBytes < ahead / 2;
+        full = reserved() + freeBytes < neededAhead();
+    }
+
+    /** A full log needs as much as {@link #idle} does, or each write would end its alarm. */
+    private long neededAhead() {
+        return full ? ahead : ahead / 2;
     }
 
     /** Returns the number of bytes that can be appended even if the disk fills up. */
