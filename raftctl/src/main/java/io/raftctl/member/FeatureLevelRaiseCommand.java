@@ -28,8 +28,8 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
                 "Raise the feature level, which cannot be undone",
                 "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Level 4"
                         + " keeps the history out of snapshots and frees it from the heap's size,"
-                        + " and checks the owner in the same step as the write. Every"
-                        + " member must support it. " + FINAL,
+                        + " and checks the owner in the same step as the write. Level 5 makes"
+                        + " the history's files smaller. Every member must support it. " + FINAL,
                 "Only an upgraded cluster needs this command. A cluster that this release founded"
                         + " rises by itself when a feature needs it.");
         options.describe(syntax);

@@ -142,6 +142,11 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
+    public void loadedAt(int featureLevel) {
+        keys.history().allow(featureLevel);
+    }
+
+    @Override
     public void checkFiles() {
         keys.history().check();
     }
@@ -243,8 +248,12 @@ public final class KeyValueStore implements StateMachine {
         keys.advance(entry.index(), entry.clusterTimeMs());
         sessions.sweep(clusterTimeMs());
         restores.expire(clusterTimeMs());
-        if (raisesLevel(entry)) {
-            keys.startHistory(entry.term());
+        if (entry.type() == EntryType.CONFIGURATION) {
+            int level = ConfigurationCodec.decode(entry.payload()).featureLevel();
+            if (level >= MvccCommand.LEVEL && !keys.keepsHistory()) {
+                keys.startHistory(entry.term());
+            }
+            keys.history().allow(level);
         }
     }
 
@@ -285,12 +294,6 @@ public final class KeyValueStore implements StateMachine {
         }
     }
 
-    private boolean raisesLevel(Entry entry) {
-        return entry.type() == EntryType.CONFIGURATION
-                && !keys.keepsHistory()
-                && ConfigurationCodec.decode(entry.payload()).featureLevel() >= MvccCommand.LEVEL;
-    }
-
     /**
      * Returns the command that adapts the history to the {@link HistoryPolicy}, or the one that
      * advances the leases' clock and removes expired leases. Returns null if neither is due.
@@ -303,17 +306,19 @@ public final class KeyValueStore implements StateMachine {
         MvccCommand due =
                 policy.command(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
         if (due != null) {
-            return chore(due);
+            // A history that needs trimming is worth the format that writes less.
+            boolean borrows = due instanceof MvccCommand.TrimHistory
+                    && usableLevel >= History.BORROWING_LEVEL;
+            return chore(due, borrows ? History.BORROWING_LEVEL : due.featureLevel());
         }
         return nowMs - clusterTimeMs() >= keys.leases().tickMs()
-                ? chore(new MvccCommand.Expire())
+                ? chore(new MvccCommand.Expire(), MvccCommand.LEVEL)
                 : null;
     }
 
-    private static Chore chore(Command command) {
+    private static Chore chore(Command command, int featureLevel) {
         return new Chore(
-                CommandCodec.encode(new Proposal(SessionStamp.NONE, command)),
-                command.featureLevel());
+                CommandCodec.encode(new Proposal(SessionStamp.NONE, command)), featureLevel);
     }
 
     private static Proposal decode(Entry entry) {

@@ -28,12 +28,19 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a store whose history is in files with plain lists, through crashes and damage. */
+@ParameterizedClass(name = "level {0}")
+@ValueSource(ints = {4, 5})
 class HistoryFilesTest extends HistoryModel {
+    HistoryFilesTest(int level) {
+        this.level = level;
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void historySurvivesPowerLosses(boolean trimmed) throws IOException {
@@ -66,6 +73,7 @@ class HistoryFilesTest extends HistoryModel {
             disk.crashAt(crashes + 1);
             try {
                 FiledStore running = new FiledStore(disk).load(first);
+                running.store.loadedAt(level);
                 for (Entry entry :
                         entries.subList((int) running.store.appliedIndex(), entries.size())) {
                     running.apply(entry);
@@ -137,7 +145,9 @@ class HistoryFilesTest extends HistoryModel {
             oldest = found;
         }
         damage(node.disk, files.get(2), damage);
-        assertThat(verify(node)).isBetween(2L, snapshotRevision / 2);
+        // Here, all changes are near enough to borrow from the damaged ones.
+        assertThat(verify(node))
+                .isBetween(2L, level == 4 ? snapshotRevision / 2 : snapshotRevision);
         assertThat(node.warnings)
                 .isNotEmpty()
                 .allMatch(text -> text.contains("no key is affected"));
@@ -191,7 +201,7 @@ class HistoryFilesTest extends HistoryModel {
 
     @Test
     void filesOfAnotherStoreAreNotBelieved() throws IOException {
-        HistoryFilesTest other = new HistoryFilesTest();
+        HistoryFilesTest other = new HistoryFilesTest(level);
         other.random.setSeed(2);
         for (HistoryFilesTest each : List.of(this, other)) {
             each.start(true);
@@ -337,7 +347,7 @@ class HistoryFilesTest extends HistoryModel {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 20, Integer.MAX_VALUE})
+    @ValueSource(ints = {0, 1, 10, Integer.MAX_VALUE})
     void receiverKeepsAsMuchHistoryAsHasArrived(int chunks) throws IOException {
         start(true);
         write(100);
@@ -346,15 +356,7 @@ class HistoryFilesTest extends HistoryModel {
         write(300);
         byte[] snapshot = node.snapshot();
         long index = node.store.appliedIndex();
-        long back = 0;
-        for (int i = 0; i < chunks; i++) {
-            byte[] part = node.directory.send(index, back, 5000);
-            if (part.length == 0) {
-                break;
-            }
-            assertThat(follower.directory.receive(index, back, part)).isTrue();
-            back += part.length;
-        }
+        long back = send(follower, index, chunks);
         assertThat(verify(restart(follower.disk.killed(), old))).isZero();
         follower.directory.markReceived(index);
         write(10);
@@ -363,7 +365,7 @@ class HistoryFilesTest extends HistoryModel {
         switch (chunks) {
             case 0 -> assertThat(oldest).isEqualTo(402);
             case Integer.MAX_VALUE -> assertThat(oldest).isZero();
-            default -> assertThat(oldest).isBetween(2L, 402L - chunks);
+            default -> assertThat(oldest).isBetween(2L, level == 4 ? 402L - chunks : 402);
         }
         assertThat(installed.disk.used()).isLessThan(back + 2 * FiledStore.FILE);
     }

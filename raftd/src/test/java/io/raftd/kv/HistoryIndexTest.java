@@ -6,13 +6,20 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts a store from the index of its history, also with files that are damaged or gone. */
+@ParameterizedClass(name = "level {0}")
+@ValueSource(ints = {4, 5})
 class HistoryIndexTest extends HistoryModel {
+    HistoryIndexTest(int level) {
+        this.level = level;
+    }
+
     /** Writes a history that is long enough for an index, and returns its snapshot. */
     private byte[] indexedSnapshot() throws IOException {
         start(true);
@@ -80,7 +87,9 @@ class HistoryIndexTest extends HistoryModel {
 
         FiledStore restarted = restart(node.disk.killed(), snapshot);
 
-        assertThat(verify(restarted)).isBetween(revision / 4, revision * 3 / 4);
+        // At level 5, up to a third of these changes may borrow from the damaged ones.
+        assertThat(verify(restarted))
+                .isBetween(revision / 4, revision * (level == 4 ? 75 : 85) / 100);
         assertThat(restarted.warnings)
                 .isNotEmpty()
                 .allMatch(text -> text.contains("no key is affected"));
@@ -103,7 +112,7 @@ class HistoryIndexTest extends HistoryModel {
 
     @Test
     void indexOfAnotherStoreIsNotBelieved() throws IOException {
-        HistoryIndexTest other = new HistoryIndexTest();
+        HistoryIndexTest other = new HistoryIndexTest(level);
         other.random.setSeed(2);
         other.indexedSnapshot();
         byte[] snapshot = indexedSnapshot();

@@ -14,7 +14,10 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ abstract class HistoryModel {
     final TreeMap<String, Item> keys = new TreeMap<>();
     final Map<Long, List<Item>> states = new HashMap<>(Map.of(1L, List.of()));
     long revision = 1;
+    int level = Configuration.NEWEST_LEVEL;
     FiledStore node = new FiledStore(new CrashableFiles());
 
     CommandResult apply(Command command) {
@@ -45,9 +49,14 @@ abstract class HistoryModel {
         return node.apply(entries.get(entries.size() - 1));
     }
 
+    void raise(int featureLevel) {
+        level = featureLevel;
+        entries.add(log.raise(level));
+        node.apply(entries.get(entries.size() - 1));
+    }
+
     void start(boolean trimmed) {
-        entries.add(log.raise());
-        node.apply(entries.get(0));
+        raise(level);
         if (trimmed) {
             apply(new MvccCommand.TrimHistory(0));
         }
@@ -152,9 +161,28 @@ abstract class HistoryModel {
 
     FiledStore restart(CrashableFiles disk, byte[] snapshot) throws IOException {
         FiledStore restarted = new FiledStore(disk).load(snapshot);
+        entries.stream()
+                .limit(restarted.store.appliedIndex())
+                .filter(entry -> entry.type() == EntryType.CONFIGURATION)
+                .map(entry -> ConfigurationCodec.decode(entry.payload()).featureLevel())
+                .forEach(restarted.store::loadedAt);
         entries.stream().skip(restarted.store.appliedIndex()).forEach(restarted::apply);
         assertThat(restarted.store.digest()).isEqualTo(node.store.digest());
         return restarted;
+    }
+
+    /** Sends the end of a snapshot's history in chunks of 5,000 bytes, and returns its size. */
+    long send(FiledStore follower, long index, int chunks) throws IOException {
+        long back = 0;
+        for (int i = 0; i < chunks; i++) {
+            byte[] part = node.directory.send(index, back, 5000);
+            if (part.length == 0) {
+                break;
+            }
+            assertThat(follower.directory.receive(index, back, part)).isTrue();
+            back += part.length;
+        }
+        return back;
     }
 
     enum Damage {

@@ -34,9 +34,13 @@ public final class TestLog {
 
     /** Returns the entry that raises the feature level to 2. */
     Entry raise() {
+        return raise(MvccCommand.LEVEL);
+    }
+
+    Entry raise(int level) {
         return entry(
                 EntryType.CONFIGURATION,
-                ConfigurationCodec.encode(Configuration.of(List.of()).atLevel(MvccCommand.LEVEL)));
+                ConfigurationCodec.encode(Configuration.of(List.of()).atLevel(level)));
     }
 
     Entry command(SessionStamp stamp, Command command) {

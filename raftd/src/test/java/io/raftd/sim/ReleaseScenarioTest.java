@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.sim.MixedReleases.NEW;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
 import static io.raftd.sim.Scenario.lastIndex;
 import static io.raftd.sim.Scenario.status;
@@ -34,8 +35,8 @@ class ReleaseScenarioTest {
         CapturedReply<Result> reply = new CapturedReply<>();
         Command put = new Command.Put("k".getBytes(UTF_8), new byte[10]);
         byte[] command = CommandCodec.encode(new Proposal(cluster.stamp(node), put));
-        cluster.world().releases().needs(command, MixedReleases.NEW);
-        node.offer(new Input.Propose(command, MixedReleases.NEW, reply));
+        cluster.world().releases().needs(command, NEW);
+        node.offer(new Input.Propose(command, NEW, reply));
         return reply;
     }
 
@@ -76,13 +77,13 @@ class ReleaseScenarioTest {
         assertWriteSucceeds();
         cluster.run(LONGEST_TIMEOUT);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 2);
-        assertThat(levels()).containsExactly(4, 4, 4);
-        assertThat(formats()).containsExactly(4, 4, 4);
+        assertThat(levels()).containsExactly(NEW, NEW, NEW);
+        assertThat(formats()).containsExactly(NEW, NEW, NEW);
         SimNode other = cluster.followers().get(0);
         other.install(MixedReleases.OLD);
         assertThat(other.release())
                 .as("the old release refuses the data directory, so the new release runs")
-                .isEqualTo(MixedReleases.NEW);
+                .isEqualTo(NEW);
         assertWriteSucceeds();
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 3);
     }
@@ -111,14 +112,14 @@ class ReleaseScenarioTest {
         cluster.write();
         assertThat(levels()).containsExactly(1, 1, 1);
         assertThat(formats()).containsExactly(1, 1, 1);
-        older.install(MixedReleases.NEW);
+        older.install(NEW);
         cluster.run(LONGEST_TIMEOUT);
         assertWriteSucceeds();
     }
 
     private CapturedReply<MembershipOutcome> raise() {
         CapturedReply<MembershipOutcome> reply = new CapturedReply<>();
-        MembershipChange raise = new MembershipChange.RaiseLevel(MixedReleases.NEW);
+        MembershipChange raise = new MembershipChange.RaiseLevel(NEW);
         cluster.leader().offer(new Input.ChangeMembers(raise, null, false, false, reply));
         cluster.await("the raise is answered", SECOND, reply::isAnswered);
         return reply;
@@ -131,11 +132,11 @@ class ReleaseScenarioTest {
         older.install(MixedReleases.OLD);
         cluster.run(LONGEST_TIMEOUT);
         assertThat(raise().refusal()).isEqualTo(Reason.UNSAFE);
-        older.install(MixedReleases.NEW);
+        older.install(NEW);
         cluster.run(LONGEST_TIMEOUT);
         assertThat(requireNonNull(raise().value()).unchanged()).isFalse();
         cluster.run(LONGEST_TIMEOUT);
-        assertThat(formats()).containsExactly(4, 4, 4);
+        assertThat(formats()).containsExactly(NEW, NEW, NEW);
         assertThat(requireNonNull(raise().value()).unchanged()).isTrue();
     }
 
@@ -180,7 +181,7 @@ class ReleaseScenarioTest {
         cluster.run(3 * LONGEST_TIMEOUT);
         assertThat(lastIndex(older)).isEqualTo(last);
         assertThat(older.release()).isEqualTo(MixedReleases.OLD);
-        older.install(MixedReleases.NEW);
+        older.install(NEW);
         cluster.await(
                 "the node with the older release has caught up",
                 3 * LONGEST_TIMEOUT,

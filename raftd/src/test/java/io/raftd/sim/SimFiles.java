@@ -220,6 +220,7 @@ public final class SimFiles implements DataFiles {
     private Runnable full = () -> {};
     private boolean failed;
     private long free = AMPLE_SPACE;
+    private long writtenBytes;
 
     /** Creates an empty directory that reports its operations and crashes to {@code points}. */
     SimFiles(SeededRandom random, CrashPoints points) {
@@ -481,7 +482,12 @@ public final class SimFiles implements DataFiles {
             throw new NoSpaceException(file, new IOException("No space left on device"));
         }
         free -= more;
+        writtenBytes += data.length;
         content.change(new ContentChange((int) position, data));
+    }
+
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     @Override

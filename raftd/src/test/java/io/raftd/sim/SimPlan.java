@@ -129,6 +129,23 @@ public record SimPlan(
         return coordination || faults.contains(Fault.DOWNGRADE);
     }
 
+    SimPlan withSegments(long bytes) {
+        return new SimPlan(
+                seed,
+                nodes,
+                clients,
+                think,
+                settings,
+                bytes,
+                snapshots,
+                network,
+                clocks,
+                faults,
+                faultEvery,
+                duration,
+                coordination);
+    }
+
     SimPlan withClients(int number) {
         return new SimPlan(
                 seed,

@@ -244,7 +244,8 @@ public final class Simulator {
     }
 
     long inboxBytes() {
-        return INBOX_BYTES;
+        // A plan with segments of the real size has room for real batches.
+        return Math.max(INBOX_BYTES, plan.segmentSize() / 256);
     }
 
     /** Returns the state size limit, which each node reads when it starts. */

@@ -120,6 +120,11 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
+    public void loadedAt(int featureLevel) {
+        store.loadedAt(featureLevel);
+    }
+
+    @Override
     public long heapBytes() {
         return store.heapBytes();
     }

@@ -125,11 +125,11 @@ class FormatTest {
 
     @Test
     void rejectsIdentityOfLaterFormat() {
-        byte[] later = "raftd data directory, format 5\nnode n1\n".getBytes(US_ASCII);
+        byte[] later = "raftd data directory, format 6\nnode n1\n".getBytes(US_ASCII);
         assertThatThrownBy(() -> Identity.decode(later))
                 .isInstanceOf(StorageFailure.class)
-                .hasMessage("identity: offset 0: the directory has format 5, but this release of"
-                        + " raftd reads formats up to 4; nothing is damaged; next: start the"
+                .hasMessage("identity: offset 0: the directory has format 6, but this release of"
+                        + " raftd reads formats up to 5; nothing is damaged; next: start the"
                         + " newer release that wrote it");
         assertThatThrownBy(() -> Identity.decode(new byte[0]))
                 .hasMessage("not a valid identity file");

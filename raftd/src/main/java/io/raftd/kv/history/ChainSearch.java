@@ -126,7 +126,7 @@ final class ChainSearch {
         valueBytes = 0;
         for (Wanted key : wanted) {
             key.loaded = key.number >= needed.number && valueBytes <= maxValueBytes;
-            key.cell = key.loaded ? scattered.at(key.first).before() : null;
+            key.cell = key.loaded ? scattered.at(key.first).completed(scattered).before() : null;
             valueBytes += key.cell == null ? 0 : key.cell.value().length();
         }
     }

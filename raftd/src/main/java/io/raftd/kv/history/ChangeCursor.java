@@ -96,9 +96,9 @@ public final class ChangeCursor {
                 : nextChunk == log.chunks().size() || log.chunks().get(nextChunk).firstIndex == 0;
     }
 
-    /** Returns the size of the change in the files. */
-    public int storedBytes() {
-        return current().length();
+    /** Returns the size of the change with both of its values. */
+    public int bytes() {
+        return current().heapBytes();
     }
 
     public byte[] key() {

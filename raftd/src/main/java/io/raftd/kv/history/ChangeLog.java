@@ -30,14 +30,18 @@ final class ChangeLog {
     private long end;
     private long missingThrough = -1;
 
+    /** The bytes before this position are dropped or damaged. */
+    private long intactFrom;
+
     /** Continues the given chunks, which are in the files and end at {@code end}. */
     ChangeLog(HistorySpace space, List<Chunk> written, long end) {
         this.space = space;
         this.end = end;
         chunks = new ArrayList<>(written);
         writer = new ChunkWriter(space, end, this::evict);
-        reads = new ReadQueue(space.files(), this::unwritten, this::failed);
+        reads = new ReadQueue(space.files(), this::inHeap, this::failed);
         cache = new ChunkCache(reads, space.bufferBytes());
+        loseBefore(start());
     }
 
     List<Chunk> chunks() {
@@ -60,6 +64,26 @@ final class ChangeLog {
     /** Returns the heap that this log takes beyond its buffers. */
     long heapBytes() {
         return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
+    }
+
+    /** Returns whether the next change may borrow its old value from the change at a position. */
+    boolean lends(long position) {
+        return position >= intactFrom
+                && end - position <= space.borrowingDistance(writer.allowance())
+                && !writer.isFailing();
+    }
+
+    /** Returns the index of the first chunk that the changes from a revision on need. */
+    int firstNeededBy(long revision) {
+        int first = chunkOf(revision);
+        long needed = end;
+        for (Chunk chunk : chunks.subList(first, chunks.size())) {
+            if (chunk.start - needed >= ChangeFormat.MAX_BORROWING_DISTANCE) {
+                break;
+            }
+            needed = Math.min(needed, chunk.needs());
+        }
+        return chunkAt(needed);
     }
 
     /** Appends a change, whose position must be {@link #end}. */
@@ -93,28 +117,19 @@ final class ChangeLog {
         while (!recent.isEmpty()
                 && recent.element().end <= writer.written()
                 && (recentBytes > space.bufferBytes() || recent.element().end <= start())) {
-            recentBytes -= recent.element().heapBytes;
-            recent.remove().changes = null;
+            Chunk oldest = recent.remove();
+            recentBytes -= oldest.heapBytes;
+            oldest.changes = null;
+            if (oldest.isLostBefore(intactFrom)) {
+                missingThrough = Math.max(missingThrough, oldest.lastRevision);
+            }
         }
-    }
-
-    /** Returns a copy of the changes that the files may lack, for another thread. */
-    List<RecordedChange> unwritten() {
-        return recentAfter(writer.written());
     }
 
     /** Returns a copy of all changes that are in the heap, for another thread. */
     List<RecordedChange> inHeap() {
-        return recentAfter(0);
-    }
-
-    private List<RecordedChange> recentAfter(long position) {
         List<RecordedChange> changes = new ArrayList<>();
-        for (Chunk chunk : recent) {
-            if (chunk.end > position) {
-                changes.addAll(requireNonNull(chunk.changes));
-            }
-        }
+        recent.forEach(chunk -> changes.addAll(requireNonNull(chunk.changes)));
         return changes;
     }
 
@@ -195,19 +210,33 @@ final class ChangeLog {
         }
         if (!dropped.isEmpty()) {
             dropped.clear();
+            loseBefore(start());
             writer.deleteBefore(start());
             evict();
         }
         return deletions;
     }
 
-    /** Gives up the revisions up to an unreadable change, unless that was dropped meanwhile. */
+    /** Gives up the revisions that need bytes before a position. Those in the heap follow later. */
+    private void loseBefore(long position) {
+        intactFrom = Math.max(intactFrom, position);
+        int last = Chunk.lastLostBefore(chunks, intactFrom);
+        if (last >= 0) {
+            missingThrough = Math.max(missingThrough, chunks.get(last).lastRevision);
+        }
+    }
+
+    /** Gives up the revisions that need an unreadable change, unless they are gone already. */
     private void failed(IOException failure) {
         long position = failure instanceof UnreadableChange change ? change.position : start();
-        if (position >= start()
-                && position < end
-                && chunks.get(chunkAt(position)).lastRevision > missingThrough) {
-            missingThrough = chunks.get(chunkAt(position)).lastRevision;
+        if (position < start() || position >= end) {
+            return;
+        }
+        long before = missingThrough;
+        Chunk damaged = chunks.get(chunkAt(position));
+        missingThrough = Math.max(missingThrough, damaged.lastRevision);
+        loseBefore(damaged.end);
+        if (missingThrough > before) {
             space.warnings().accept(History.shortened(failure, missingThrough + 1));
         }
     }

@@ -16,23 +16,23 @@ final class ChangeReader implements ChangeSource {
     static final int SCATTERED = 1 << 10;
 
     private final HistoryFiles.Input input;
-    private final List<RecordedChange> unwritten;
+    private final List<RecordedChange> inHeap;
     private final int windowBytes;
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowStart;
 
-    /** {@code unwritten} are the newest changes, which the files may not have yet. */
-    ChangeReader(HistoryFiles.Input input, List<RecordedChange> unwritten, int windowBytes) {
+    /** {@code inHeap} are the newest changes, which the files may not have yet. */
+    ChangeReader(HistoryFiles.Input input, List<RecordedChange> inHeap, int windowBytes) {
         this.input = input;
-        this.unwritten = unwritten;
+        this.inHeap = inHeap;
         this.windowBytes = windowBytes;
     }
 
     @Override
     public RecordedChange at(long position) throws UnreadableChange {
-        return !unwritten.isEmpty() && position >= unwritten.get(0).position()
-                ? find(unwritten, position)
-                : decode(position, length(position, false), false);
+        return !inHeap.isEmpty() && position >= inHeap.get(0).position()
+                ? find(inHeap, position)
+                : decode(position, frame(position, false), false);
     }
 
     static RecordedChange find(List<RecordedChange> changes, long position)
@@ -46,25 +46,29 @@ final class ChangeReader implements ChangeSource {
 
     /** Returns the written change that ends at a position. */
     RecordedChange before(long end) throws UnreadableChange {
-        int length = length(end - Integer.BYTES, true);
-        return decode(end - length, length, true);
+        int frame = frame(end - Integer.BYTES, true);
+        return decode(end - ChangeFormat.length(frame), frame, true);
     }
 
-    private int length(long position, boolean backwards) throws UnreadableChange {
-        int length = bytes(position, Integer.BYTES, backwards).getInt();
-        if (length == 0) {
+    private int frame(long position, boolean backwards) throws UnreadableChange {
+        int frame = bytes(position, Integer.BYTES, backwards).getInt();
+        if (frame == 0) {
             throw UnreadableChange.absent(position);
         }
-        if (length < RecordedChange.MIN_BYTES || length > RecordedChange.MAX_BYTES) {
-            throw new UnreadableChange(position, "no change has a length of " + length);
+        if (ChangeFormat.length(frame) < 0) {
+            throw new UnreadableChange(position, "no change has a length of " + frame);
         }
-        return length;
+        return frame;
     }
 
-    private RecordedChange decode(long position, int length, boolean backwards)
+    private RecordedChange decode(long position, int frame, boolean backwards)
             throws UnreadableChange {
-        RecordedChange change =
-                RecordedChange.decode(position, bytes(position, length, backwards), length);
+        ByteBuffer bytes = bytes(position, ChangeFormat.length(frame), backwards);
+        if (bytes.getInt(bytes.position()) == 0) {
+            // A history that came with a snapshot may begin within a change.
+            throw UnreadableChange.absent(position);
+        }
+        RecordedChange change = ChangeFormat.decode(position, bytes, frame);
         if (change == null) {
             throw new UnreadableChange(position, "wrong checksum");
         }

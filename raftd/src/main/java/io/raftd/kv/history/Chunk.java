@@ -24,12 +24,23 @@ final class Chunk {
     /** The heap size of the changes. */
     int heapBytes;
 
+    /** How far before {@link #start} the changes borrow old values. */
+    private int reach;
+
     /** The changes, or null if only the files have them. */
     @Nullable
     List<RecordedChange> changes;
 
+    /** Describes changes that are in the files. */
+    static Chunk of(List<RecordedChange> written) {
+        Chunk chunk = new Chunk();
+        written.forEach(chunk::cover);
+        return chunk;
+    }
+
     /** Extends the description by the change before the first one, or after the last one. */
     void cover(RecordedChange change) {
+        long needs = Math.min(needs(), change.needs());
         if (change.position() < start) {
             start = change.position();
             firstRevision = change.revision();
@@ -43,6 +54,27 @@ final class Chunk {
         }
         deletions += change.after() == null ? 1 : 0;
         heapBytes += change.heapBytes();
+        reach = (int) (start - needs);
+    }
+
+    /** Returns the first position that a reader of these changes needs. */
+    long needs() {
+        return start - reach;
+    }
+
+    /** Returns whether only the files have the changes, which need bytes before a position. */
+    boolean isLostBefore(long position) {
+        return changes == null && needs() < position;
+    }
+
+    /** Returns the index of the last chunk that {@link #isLostBefore} a position, or -1. */
+    static int lastLostBefore(List<Chunk> chunks, long position) {
+        int last = Search.first(
+                chunks, chunk -> chunk.start - position >= ChangeFormat.MAX_BORROWING_DISTANCE);
+        do {
+            last--;
+        } while (last >= 0 && !chunks.get(last).isLostBefore(position));
+        return last;
     }
 
     /** Returns whether to end this chunk here. Small revisions are not divided. */
@@ -50,7 +82,7 @@ final class Chunk {
         return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
     }
 
-    void describeTo(DataOutput out) throws IOException {
+    void describeTo(DataOutput out, boolean withReach) throws IOException {
         out.writeLong(start);
         out.writeLong(end);
         out.writeLong(firstRevision);
@@ -60,9 +92,12 @@ final class Chunk {
         out.writeLong(lastTimeMs);
         out.writeInt(deletions);
         out.writeInt(heapBytes);
+        if (withReach) {
+            out.writeInt(reach);
+        }
     }
 
-    static Chunk describedBy(DataInput in) throws IOException {
+    static Chunk describedBy(DataInput in, boolean withReach) throws IOException {
         Chunk chunk = new Chunk();
         chunk.start = in.readLong();
         chunk.end = in.readLong();
@@ -73,6 +108,7 @@ final class Chunk {
         chunk.lastTimeMs = in.readLong();
         chunk.deletions = in.readInt();
         chunk.heapBytes = in.readInt();
+        chunk.reach = withReach ? in.readInt() : 0;
         return chunk;
     }
 

@@ -58,7 +58,11 @@ final class ChunkCache {
                 (sequential, scattered) -> {
                     Map<Chunk, List<RecordedChange>> read = new LinkedHashMap<>();
                     for (Chunk chunk : chunks) {
-                        read.put(chunk, chunk.read(sequential));
+                        List<RecordedChange> changes = chunk.read(sequential);
+                        for (int i = 0; i < changes.size(); i++) {
+                            changes.set(i, changes.get(i).completed(scattered));
+                        }
+                        read.put(chunk, changes);
                     }
                     return read;
                 },

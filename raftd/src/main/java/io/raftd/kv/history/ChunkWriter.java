@@ -145,7 +145,7 @@ final class ChunkWriter {
         int length = (int) (changes.get(changes.size() - 1).end() - start);
         buffer = buffer == null ? ByteBuffer.allocate((int) (2 * space.chunkBytes())) : buffer;
         ByteBuffer out = length <= buffer.capacity() ? buffer.clear() : ByteBuffer.allocate(length);
-        changes.forEach(change -> change.encode(out));
+        changes.forEach(change -> change.format().encode(change, out));
         space.files().write(start, out.flip());
     }
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * its files are damaged or exceed their share of the disk.
  */
 public final class History {
+    /** The feature level from which the files may hold a value only once. */
+    public static final int BORROWING_LEVEL = 5;
+
     /** The hash seed: "trimmed" in ASCII. */
     private static final long TRIMMED_TAG = 0x7472696d6d6564L;
 
@@ -34,6 +37,14 @@ public final class History {
     private @Nullable Ledger ledger;
     private boolean started;
     private boolean closed;
+    private boolean mayBorrow;
+
+    /** No change borrows from one before this position, so none reaches across a {@link #clear}. */
+    private long borrowsFrom;
+
+    /** The revision that was needed when the chunks were last looked at. */
+    private long droppedFor = -1;
+
     private long oldest;
 
     /** The first revision from {@link #oldest} on that has changes, or will have. */
@@ -87,6 +98,11 @@ public final class History {
         spareBytes = spare;
     }
 
+    /** Allows the formats of the feature level that the cluster has at the last applied entry. */
+    public void allow(int featureLevel) {
+        mayBorrow = featureLevel >= BORROWING_LEVEL;
+    }
+
     /** Starts an empty history with a ledger. The store is at {@code revision}. */
     public void start(long limit, long newOldest, long revision) {
         started = true;
@@ -103,6 +119,7 @@ public final class History {
         firstChanged = storedFirstChanged;
         oldestReadable = from <= firstChanged ? oldest : from;
         newest = revision;
+        borrowsFrom = log.positionOf(firstChanged);
     }
 
     /** Drops all changes, except for the views that hold them. The store is at {@code revision}. */
@@ -111,6 +128,7 @@ public final class History {
         oldest = newOldest;
         oldestReadable = newOldest;
         firstChanged = revision + 1;
+        borrowsFrom = log.end();
         compacted = 0;
         evicted = null;
         squeezedMs = Long.MIN_VALUE;
@@ -246,16 +264,20 @@ public final class History {
             limitTombstones();
         }
         RecordedChange change = new RecordedChange(
-                position,
-                revision,
-                index,
-                logIndex,
-                timeMs,
-                previous,
-                tombstones.since(),
-                key,
-                before,
-                after);
+                        position,
+                        format(before),
+                        0,
+                        revision,
+                        index,
+                        logIndex,
+                        timeMs,
+                        previous,
+                        tombstones.since(),
+                        key,
+                        before,
+                        after,
+                        0)
+                .measured();
         log.add(change);
         if (ledger != null) {
             ledger.add(change);
@@ -263,6 +285,18 @@ public final class History {
         if (log.writer.isFailing() || storedBytes() > log.writer.allowance()) {
             fitToDisk();
         }
+    }
+
+    private ChangeFormat format(@Nullable Cell before) {
+        if (!mayBorrow || ledger != null) {
+            return ChangeFormat.FIXED;
+        }
+        return before != null
+                        && before.value().length() > 0
+                        && before.position() >= borrowsFrom
+                        && log.lends(before.position())
+                ? ChangeFormat.BORROWING
+                : ChangeFormat.COMPACT;
     }
 
     void limitTombstones() {
@@ -381,8 +415,11 @@ public final class History {
 
     private void dropUnneeded() {
         long needed = held.isEmpty() ? oldestReadable : Math.min(oldestReadable, held.firstKey());
-        if (!log.chunks().isEmpty() && log.chunks().get(0).lastRevision < needed) {
-            drop(log.chunkOf(needed));
+        if (needed != droppedFor
+                && !log.chunks().isEmpty()
+                && log.chunks().get(0).lastRevision < needed) {
+            droppedFor = needed;
+            drop(log.firstNeededBy(needed));
         }
     }
 
@@ -394,6 +431,7 @@ public final class History {
     /** Measures the disk, and tries a failed write again. Call this every second or so. */
     public void check() {
         if (!log.chunks().isEmpty() || log.writer.isFailing()) {
+            droppedFor = -1;
             dropUnneeded();
             fitToDisk();
             log.writer.check();

@@ -23,16 +23,18 @@ import org.jspecify.annotations.Nullable;
  *   index     = version(1) digest(8) from(8) since(8) count(4) chunk... count(8) tombstone...
  *               position(8)... CRC32C(4, little-endian)
  *   chunk     = start(8) end(8) revision(8) index(4) time(8) revision(8) time(8) deletions(4)
- *               heap bytes(4)
+ *               heap bytes(4) [reach(4)]
  *   tombstone = length(2) key revision(8) position(8)
  * </pre>
  *
- * The digest is that of the store, and each of its keys has a position, in key order.
+ * The digest is that of the store, and each of its keys has a position, in key order. Only version
+ * 2 has the reach. It is written if a chunk borrows from an earlier one.
  *
  * @param from the revision from which the chunks have all changes
  */
 record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
-    private static final int VERSION = 1;
+    private static final int WITHOUT_REACH = 1;
+    private static final int WITH_REACH = 2;
     private static final int BUFFER_BYTES = 256 << 10;
 
     /** The CRC32C of any bytes that end with their own CRC32C. */
@@ -42,13 +44,14 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
         CheckedOutputStream checked = new CheckedOutputStream(to, new CRC32C());
         DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
-        out.writeByte(VERSION);
+        boolean withReach = chunks.stream().anyMatch(chunk -> chunk.needs() < chunk.start);
+        out.writeByte(withReach ? WITH_REACH : WITHOUT_REACH);
         out.writeLong(digest);
         out.writeLong(from);
         out.writeLong(tombstones.since());
         out.writeInt(chunks.size());
         for (Chunk chunk : chunks) {
-            chunk.describeTo(out);
+            chunk.describeTo(out, withReach);
         }
         out.writeLong(tombstones.tree().size());
         for (TreeCursor at = tombstones.tree().cursor(); at.isValid(); at.next()) {
@@ -80,7 +83,8 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
         }
         try (DataInputStream in = new DataInputStream(
                 new BufferedInputStream(files.readIndex(snapshot), BUFFER_BYTES))) {
-            if (in.readByte() != VERSION || in.readLong() != digest) {
+            int version = in.readByte();
+            if (version < WITHOUT_REACH || version > WITH_REACH || in.readLong() != digest) {
                 return null;
             }
             long from = in.readLong();
@@ -88,7 +92,7 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
             tombstones.forgetThrough(in.readLong(), 0);
             List<Chunk> chunks = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                chunks.add(Chunk.describedBy(in));
+                chunks.add(Chunk.describedBy(in, version == WITH_REACH));
             }
 
             for (long left = in.readLong(); left > 0; left--) {

@@ -123,17 +123,20 @@ public final class HistoryLoader {
 
     /** Reads the files backwards from their end, as far as they are valid. */
     private HistoryIndex scan(HistoryFiles.Extent stored, long first, KeyTree keys, long revision) {
-        long end = stored.end();
-        Recovery recovery = new Recovery(keys, revision);
+        Recovery recovery = new Recovery(keys, first, revision);
         try (HistoryFiles.Input input = space.files().open()) {
             // The kernel does not read ahead backwards, so the steps are long.
             ChangeReader reader = new ChangeReader(input, List.of(), (int) space.bufferBytes());
             long maxChunks = space.maxChunks(spareBytes.getAsLong());
-            for (long position = end;
-                    recovery.from > first && recovery.chunks.size() < maxChunks; ) {
-                RecordedChange change = reader.before(position);
-                recovery.prepend(change);
-                position = change.position();
+            try {
+                for (long position = stored.end();
+                        recovery.needsMore(position) && recovery.chunks.size() < maxChunks; ) {
+                    RecordedChange change = reader.before(position);
+                    recovery.prepend(change);
+                    position = change.position();
+                }
+            } finally {
+                recovery.giveUpBorrowers(reader);
             }
         } catch (IOException e) {
             // The oldest files may be gone, because a history is trimmed after its snapshot too.
@@ -162,22 +165,34 @@ public final class HistoryLoader {
         final Tombstones tombstones = new Tombstones();
         final KeyTree keys;
 
+        /** The first revision that is wanted. Earlier changes only lend their values. */
+        final long first;
+
+        /** The first position that the wanted changes so far need. */
+        long needed = Long.MAX_VALUE;
+
         /** The revision from which all changes were found. */
         long from;
 
         @Nullable
         RecordedChange next;
 
-        Recovery(KeyTree keys, long revision) {
+        Recovery(KeyTree keys, long first, long revision) {
             this.keys = keys;
+            this.first = first;
             from = revision + 1;
+        }
+
+        boolean needsMore(long position) {
+            return from > first || position > needed;
         }
 
         void prepend(RecordedChange change) throws UnreadableChange {
             boolean continues =
                     next == null ? change.revision() == from - 1 : change.precedes(next);
             tombstones.forgetThrough(continues ? change.linkedAfter() : 0, 0);
-            if (!continues || change.revision() > tombstones.since() && !link(change)) {
+            boolean wanted = change.revision() >= first;
+            if (!continues || wanted && change.revision() > tombstones.since() && !link(change)) {
                 throw new UnreadableChange(change.position(), "the change belongs elsewhere");
             }
             if (next == null || chunks.getFirst().isFull(space.chunkBytes(), next.index() == 0)) {
@@ -185,7 +200,34 @@ public final class HistoryLoader {
             }
             chunks.getFirst().cover(change);
             from = change.index() == 0 ? change.revision() : from;
+            needed = wanted ? Math.min(needed, change.needs()) : needed;
             next = change;
+        }
+
+        /**
+         * Moves {@link #from} behind the last change that borrows from before the first chunk. Its
+         * chunk is divided there, so that the changes behind it stay.
+         */
+        void giveUpBorrowers(ChangeSource source) throws UnreadableChange {
+            List<Chunk> all = List.copyOf(chunks);
+            long start = all.isEmpty() ? 0 : all.get(0).start;
+            int last = Chunk.lastLostBefore(all, start);
+            if (last < 0) {
+                return;
+            }
+            List<RecordedChange> changes = all.get(last).read(source);
+            int kept = changes.size();
+            while (changes.get(kept - 1).needs() >= start) {
+                kept--;
+            }
+            from = Math.max(from, changes.get(kept - 1).revision() + 1);
+            if (kept < changes.size()) {
+                chunks.clear();
+                chunks.addAll(all.subList(0, last));
+                chunks.add(Chunk.of(changes.subList(0, kept)));
+                chunks.add(Chunk.of(changes.subList(kept, changes.size())));
+                chunks.addAll(all.subList(last + 1, all.size()));
+            }
         }
 
         /** Links a key to this change if it is its last. Returns false if the two disagree. */

@@ -33,6 +33,15 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
         return bufferBytes / 16;
     }
 
+    /**
+     * Returns how far back a change may borrow its old value. The files keep up to that much more
+     * than their readers are offered, so it is a small part of the history's share of the disk.
+     */
+    long borrowingDistance(long allowance) {
+        return Math.min(
+                ChangeFormat.MAX_BORROWING_DISTANCE, Math.min(8 * bufferBytes, allowance / 16));
+    }
+
     /** Returns the size up to which a start reads a history, which then needs no index. */
     long shortBytes() {
         return 16 * bufferBytes;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 final class ReadQueue {
     private final HistoryFiles files;
-    private final Supplier<List<RecordedChange>> unwritten;
+    private final Supplier<List<RecordedChange>> inHeap;
     private final Consumer<IOException> failures;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private Worker worker = Worker.INLINE;
@@ -29,10 +29,10 @@ final class ReadQueue {
 
     ReadQueue(
             HistoryFiles files,
-            Supplier<List<RecordedChange>> unwritten,
+            Supplier<List<RecordedChange>> inHeap,
             Consumer<IOException> failures) {
         this.files = files;
-        this.unwritten = unwritten;
+        this.inHeap = inHeap;
         this.failures = failures;
     }
 
@@ -57,7 +57,7 @@ final class ReadQueue {
     }
 
     private <T> void start(Read<T> read, Consumer<Optional<T>> done) {
-        List<RecordedChange> newest = unwritten.get();
+        List<RecordedChange> newest = inHeap.get();
         worker.run(
                 () -> {
                     try (HistoryFiles.Input input = files.open()) {

@@ -14,8 +14,12 @@
  *   HistoryLoader  rebuilds all this for a snapshot
  * </pre>
  *
- * No replicated state depends on the files. A node that loses them, or lacks the room, only has a
- * shorter history than the others. The event loop never touches a file: a reader that needs one
+ * From feature level 5 on, a change <i>borrows</i> its old value from the key's previous change if
+ * that is near ({@link io.raftd.kv.history.ChangeFormat}). So some chunks stay only as lenders, and
+ * losing a chunk also costs the changes that borrow from it.
+ *
+ * <p>No replicated state depends on the files. A node that loses them, or lacks the room, only has
+ * a shorter history than the others. The event loop never touches a file: a reader that needs one
  * ends its slice with {@link io.raftd.work.Quota#await}, and tries again when the data is there.
  */
 @NullMarked

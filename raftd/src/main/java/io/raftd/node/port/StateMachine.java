@@ -45,6 +45,9 @@ public interface StateMachine {
      */
     default void runOn(Worker writes, Worker reads) {}
 
+    /** Tells a machine that was just {@link #read} the feature level of its snapshot. */
+    default void loadedAt(int featureLevel) {}
+
     /** Lets the machine adapt its files to the free space. The node calls this every second. */
     default void checkFiles() {}
 

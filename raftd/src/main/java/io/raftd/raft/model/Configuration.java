@@ -30,7 +30,7 @@ public record Configuration(
     public static final int FIRST_LEVEL = 1;
 
     /** The highest feature level that this version of raftd supports. */
-    public static final int NEWEST_LEVEL = 4;
+    public static final int NEWEST_LEVEL = 5;
 
     /** The feature level from which a {@link Group} can hold what the autopilot remembers. */
     public static final int AUTOPILOT_LEVEL = 4;

@@ -107,7 +107,7 @@ public final class HistoryPage extends PageAnswer {
                 begun = begun.concat(one.build().toByteString());
                 taken++;
             }
-            examined += 1 + cursor.storedBytes() / EXAMINED_BYTES;
+            examined += 1 + cursor.bytes() / EXAMINED_BYTES;
             quota.spend(Quota.KEY / 4);
             index++;
             if (cursor.endsRevision()) {

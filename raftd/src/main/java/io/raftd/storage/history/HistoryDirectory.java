@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
  * Each call opens the files that it needs, so no thread keeps a deleted file's space in use.
  */
 public final class HistoryDirectory implements HistoryFiles {
-    /** How much of its history goes with a snapshot. More would delay the receiver's catch-up. */
-    public static final int TAIL_BYTES = 64 << 20;
+    /**
+     * How much of its history goes with a snapshot. Up to 32 MiB of that only lend old values. More
+     * would delay the receiver's catch-up.
+     */
+    public static final int TAIL_BYTES = 96 << 20;
 
     private static final String DIRECTORY = DirectoryLayout.HISTORY;
     private static final Pattern FILE = Pattern.compile("0([0-7]\\d{18})\\.history");

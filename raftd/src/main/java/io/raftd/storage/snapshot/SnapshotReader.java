@@ -100,7 +100,9 @@ public final class SnapshotReader {
      * @param reader any state machine of the type that wrote the snapshot
      */
     public StateMachine load(StateMachine reader) throws IOException {
-        return parse(reader::read);
+        StateMachine loaded = parse(reader::read);
+        loaded.loadedAt(header.point().configuration().featureLevel());
+        return loaded;
     }
 
     /** Parses the state. A state that the parser rejects is reported as damage. */

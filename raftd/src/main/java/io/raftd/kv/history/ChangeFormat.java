@@ -1,0 +1,228 @@
+package io.raftd.kv.history;
+
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.Value;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the files hold a {@link RecordedChange}. Each change has its own format, and can be read from
+ * either end:
+ *
+ * <pre>
+ *   change = frame(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
+ *            length(2) key cell cell CRC32C(4) frame(4)
+ *   frame  = format(4 bits, its ordinal) length(28 bits)
+ *   cell   = -1(4) | length(4) value create revision(8) mod revision(8) version(8) lease(8)
+ * </pre>
+ *
+ * The old cell comes first. The distance leads back to the key's previous change, or is 0, so the
+ * bytes are valid at any position.
+ */
+enum ChangeFormat {
+    /** The only format below feature level {@value History#BORROWING_LEVEL}. */
+    FIXED,
+
+    /**
+     * Each number but the frames and the checksum is an unsigned LEB128, and the length in a cell
+     * is one more.
+     */
+    COMPACT,
+
+    /** Like {@link #COMPACT}, without the bytes of the old value. The previous change has them. */
+    BORROWING;
+
+    /** The most by which a change that borrows may lie behind the previous one. */
+    static final long MAX_BORROWING_DISTANCE = 32 << 20;
+
+    private static final ChangeFormat[] ALL = values();
+    private static final int LENGTH_BITS = 28;
+    private static final int TRAILER_BYTES = 8;
+    private static final int MIN_BYTES = 21;
+    private static final int MAX_BYTES = 256 + 2 * CommandCodec.MAX_ITEM_BYTES;
+    private static final int ABSENT = -1;
+    private static final Value NO_VALUE = Value.of(new byte[0]);
+
+    /** Returns the length of a change with this frame, or -1 if none can have it. */
+    static int length(int frame) {
+        int length = frame & (1 << LENGTH_BITS) - 1;
+        return frame >>> LENGTH_BITS < ALL.length && length >= MIN_BYTES && length <= MAX_BYTES
+                ? length
+                : -1;
+    }
+
+    int length(RecordedChange change) {
+        return Integer.BYTES
+                + size(change.revision(), Long.BYTES)
+                + size(change.index(), Integer.BYTES)
+                + size(change.logIndex(), Long.BYTES)
+                + size(change.timeMs(), Long.BYTES)
+                + size(distance(change), Long.BYTES)
+                + size(change.linkedAfter(), Long.BYTES)
+                + size(change.key().length, Short.BYTES)
+                + change.key().length
+                + length(change.before(), this != BORROWING)
+                + length(change.after(), true)
+                + TRAILER_BYTES;
+    }
+
+    private int length(@Nullable Cell cell, boolean withValue) {
+        return cell == null
+                ? size(ABSENT + bias(), Integer.BYTES)
+                : size(cell.value().length() + bias(), Integer.BYTES)
+                        + (withValue ? cell.value().length() : 0)
+                        + size(cell.createRevision(), Long.BYTES)
+                        + size(cell.modRevision(), Long.BYTES)
+                        + size(cell.version(), Long.BYTES)
+                        + size(cell.lease(), Long.BYTES);
+    }
+
+    private static long distance(RecordedChange change) {
+        return change.previous() == Cell.NOWHERE ? 0 : change.position() - change.previous();
+    }
+
+    private int bias() {
+        return this == FIXED ? 0 : 1;
+    }
+
+    void encode(RecordedChange change, ByteBuffer out) {
+        int start = out.position();
+        int frame = ordinal() << LENGTH_BITS | change.length();
+        out.putInt(frame);
+        put(out, change.revision(), Long.BYTES);
+        put(out, change.index(), Integer.BYTES);
+        put(out, change.logIndex(), Long.BYTES);
+        put(out, change.timeMs(), Long.BYTES);
+        put(out, distance(change), Long.BYTES);
+        put(out, change.linkedAfter(), Long.BYTES);
+        put(out, change.key().length, Short.BYTES);
+        out.put(change.key());
+        encode(change.before(), this != BORROWING, out);
+        encode(change.after(), true, out);
+        out.putInt(checksum(out, start, change.length())).putInt(frame);
+    }
+
+    private void encode(@Nullable Cell cell, boolean withValue, ByteBuffer out) {
+        put(out, (cell == null ? ABSENT : cell.value().length()) + bias(), Integer.BYTES);
+        if (cell == null) {
+            return;
+        }
+        if (withValue) {
+            cell.value().writeTo(out);
+        }
+        put(out, cell.createRevision(), Long.BYTES);
+        put(out, cell.modRevision(), Long.BYTES);
+        put(out, cell.version(), Long.BYTES);
+        put(out, cell.lease(), Long.BYTES);
+    }
+
+    /**
+     * Decodes the next change, or returns null if its checksum is wrong.
+     *
+     * @param frame one of its frames, which must have a {@link #length(int)}
+     */
+    static @Nullable RecordedChange decode(long position, ByteBuffer in, int frame) {
+        int start = in.position();
+        int length = length(frame);
+        if (in.getInt() != frame
+                || in.getInt(start + length - TRAILER_BYTES) != checksum(in, start, length)) {
+            return null;
+        }
+        return ALL[frame >>> LENGTH_BITS].decodeFields(position, in, length);
+    }
+
+    private RecordedChange decodeFields(long position, ByteBuffer in, int length) {
+        long revision = get(in, Long.BYTES);
+        int index = (int) get(in, Integer.BYTES);
+        long logIndex = get(in, Long.BYTES);
+        long timeMs = get(in, Long.BYTES);
+        long distance = get(in, Long.BYTES);
+        long previous = distance == 0 ? Cell.NOWHERE : position - distance;
+        long linkedAfter = get(in, Long.BYTES);
+        byte[] key = new byte[(int) get(in, Short.BYTES)];
+        in.get(key);
+        int oldBytes = valueLength(in);
+        int absentBytes = this == BORROWING ? oldBytes : 0;
+        Cell before = cell(in, oldBytes - absentBytes);
+        Cell after = cell(in, valueLength(in));
+        return new RecordedChange(
+                position,
+                this,
+                length,
+                revision,
+                index,
+                logIndex,
+                timeMs,
+                previous,
+                linkedAfter,
+                key,
+                before,
+                after,
+                absentBytes);
+    }
+
+    private int valueLength(ByteBuffer in) {
+        return (int) get(in, Integer.BYTES) - bias();
+    }
+
+    /** Decodes a cell. It has no hash, which only the keys and the {@link Ledger} need. */
+    private @Nullable Cell cell(ByteBuffer in, int valueBytes) {
+        return valueBytes == ABSENT
+                ? null
+                : new Cell(
+                        valueBytes == 0 ? NO_VALUE : Value.read(in, valueBytes),
+                        get(in, Long.BYTES),
+                        get(in, Long.BYTES),
+                        get(in, Long.BYTES),
+                        get(in, Long.BYTES),
+                        0,
+                        Cell.NOWHERE);
+    }
+
+    /** Returns the size of a number that has {@code width} bytes in the format {@link #FIXED}. */
+    private int size(long number, int width) {
+        return this == FIXED ? width : (Long.SIZE + 6 - Long.numberOfLeadingZeros(number | 1)) / 7;
+    }
+
+    private void put(ByteBuffer out, long number, int width) {
+        if (this == FIXED) {
+            switch (width) {
+                case Short.BYTES -> out.putShort((short) number);
+                case Integer.BYTES -> out.putInt((int) number);
+                default -> out.putLong(number);
+            }
+            return;
+        }
+        long rest = number;
+        for (; rest >>> 7 != 0; rest >>>= 7) {
+            out.put((byte) (rest | 0x80));
+        }
+        out.put((byte) rest);
+    }
+
+    private long get(ByteBuffer in, int width) {
+        if (this == FIXED) {
+            return switch (width) {
+                case Short.BYTES -> in.getShort();
+                case Integer.BYTES -> in.getInt();
+                default -> in.getLong();
+            };
+        }
+        long number = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = in.get();
+            number |= (next & 0x7fL) << shift;
+            if (next >= 0) {
+                return number;
+            }
+        }
+    }
+
+    private static int checksum(ByteBuffer bytes, int start, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.array(), bytes.arrayOffset() + start, length - TRAILER_BYTES);
+        return (int) crc.getValue();
+    }
+}
