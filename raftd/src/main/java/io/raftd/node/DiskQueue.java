@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one job runs at a time. Each job takes everything that is queued, so a single fsync
  * covers many writes. A job first does the reads, then does the writes, and finally compacts the
  * log. Reads come first, because a write can truncate the log and so remove entries that an earlier
- * read has asked for.
+ * read has asked for. A job removes at most one segment, because each takes an fsync, for which the
+ * next writes wait.
  *
  * <p>About once a second, a job begins by checking the files. While they are not usable, reads and
  * writes stay queued, and so do those of a job that has run into a lost file.
@@ -170,8 +171,9 @@ final class DiskQueue {
                 || (writes.isEmpty() && reads.isEmpty() && compactTo == compacted)) {
             return;
         }
-        long firstIndex = compactTo;
         boolean compact = compactTo > compacted;
+        long firstIndex =
+                compact ? Math.min(compactTo, ports.storage().afterOldestSegment()) : compactTo;
         List<Write> nextWrites = writes;
         List<Read> nextReads = reads;
         writes = new ArrayList<>();

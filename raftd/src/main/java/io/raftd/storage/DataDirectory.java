@@ -523,6 +523,11 @@ public final class DataDirectory implements Storage {
     }
 
     @Override
+    public long afterOldestSegment() {
+        return Objects.requireNonNull(stats).afterOldestSegment();
+    }
+
+    @Override
     public DiskPlan plan(long snapshotBytes) {
         room.survey().expectOwn(snapshotBytes);
         return room.survey().plan();

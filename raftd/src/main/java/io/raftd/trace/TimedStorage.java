@@ -110,6 +110,11 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
+    public long afterOldestSegment() {
+        return storage.afterOldestSegment();
+    }
+
+    @Override
     public DiskPlan plan(long snapshotBytes) {
         return storage.plan(snapshotBytes);
     }

@@ -31,6 +31,25 @@ class DiskQueueTest {
         return new Write(id, new HardState(id, null), null, List.of());
     }
 
+    /** Otherwise a leader's disk would seem to stall after each large snapshot. */
+    @Test
+    void writesWaitForTheRemovalOfOneSegmentAtMost() {
+        ports.segmentStarts.addAll(List.of(10L, 20L, 30L, 40L));
+        disk.compact(35);
+        disk.start();
+        disk.write(write(1));
+        ports.runJobs();
+        assertThat(ports.segmentStarts).containsExactly(20L, 30L, 40L);
+        for (int job = 0; job < 9; job++) {
+            ports.deliverResults();
+            disk.start();
+            ports.runJobs();
+        }
+        assertThat(ports.storageCalls)
+                .containsExactly("compact", "persist", "compact", "compact", "compact");
+        assertThat(ports.segmentStarts).containsExactly(40L);
+    }
+
     /** If a write or a compaction ran first, it could remove the entries that the read asks for. */
     @Test
     void readsRunBeforeWritesAndCompaction() {

@@ -21,6 +21,7 @@ import io.raftd.raft.model.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ final class ManualPorts {
     final ArrayDeque<Runnable> disk = new ArrayDeque<>();
     final ArrayDeque<Runnable> background = new ArrayDeque<>();
     private final ArrayDeque<Runnable> effects = new ArrayDeque<>();
+
+    /** The first index of each segment but the oldest. */
+    final TreeSet<Long> segmentStarts = new TreeSet<>();
 
     /** Whether the storage reports a full disk. */
     boolean full;
@@ -93,6 +97,7 @@ final class ManualPorts {
         @Override
         public void compact(long firstIndex) {
             storageCalls.add("compact");
+            segmentStarts.headSet(firstIndex, true).clear();
         }
 
         @Override
@@ -149,6 +154,11 @@ final class ManualPorts {
         @Override
         public long cutFor(long bytes) {
             return 0;
+        }
+
+        @Override
+        public long afterOldestSegment() {
+            return segmentStarts.isEmpty() ? Long.MAX_VALUE : segmentStarts.first();
         }
 
         @Override

@@ -169,6 +169,11 @@ class InvariantsTest {
         }
 
         @Override
+        public long afterOldestSegment() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
         public DiskPlan plan(long snapshotBytes) {
             return DiskPlan.UNMEASURED;
         }

@@ -132,6 +132,11 @@ record WatchedStorage(
     }
 
     @Override
+    public long afterOldestSegment() {
+        return storage.afterOldestSegment();
+    }
+
+    @Override
     public DiskPlan plan(long snapshotBytes) {
         return storage.plan(snapshotBytes);
     }

@@ -131,6 +131,12 @@ public interface Storage extends AutoCloseable {
     long cutFor(long bytes);
 
     /**
+     * Returns the index that follows the oldest segment, or Long.MAX_VALUE if that is the only one.
+     * This method never blocks.
+     */
+    long afterOldestSegment();
+
+    /**
      * Returns the latest plan for the disk, and notes the size of a snapshot of the current state
      * for the next one. This method never blocks.
      */

@@ -42,6 +42,11 @@ public record LogUsage(
         return 0;
     }
 
+    /** See {@link io.raftd.node.port.Storage#afterOldestSegment}. */
+    public long afterOldestSegment() {
+        return sealed.isEmpty() ? Long.MAX_VALUE : sealed.get(0).lastIndex + 1;
+    }
+
     /** See {@link io.raftd.node.port.Storage#cutFor}. */
     public long cutFor(long bytes) {
         long kept = active.bytes;
