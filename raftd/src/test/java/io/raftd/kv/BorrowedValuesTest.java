@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.History;
+import io.raftd.kv.mvcc.KeyView;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the changes that take their old value from the key's previous change. */
 class BorrowedValuesTest extends HistoryModel {
@@ -117,29 +121,63 @@ class BorrowedValuesTest extends HistoryModel {
                 .allMatch(text -> text.contains("no key is affected"));
     }
 
+    /** Overwrites some keys in turn, and returns the revisions by the positions of the changes. */
+    private TreeMap<Long, Long> revisionsOf(int count, int changes, int length) {
+        TreeMap<Long, Long> revisions = new TreeMap<>();
+        for (int i = 0; i < changes; i++) {
+            revisions.put(history().end(), revision + 1);
+            put("k" + i % count, length);
+        }
+        return revisions;
+    }
+
     /** The value would be too old by one write, and nothing else would differ. */
     @Test
     void changeOfAnotherRevisionLendsNothing() {
         start(true);
-        IntStream.range(0, 600).forEach(i -> put("k", 1024 - 41));
-        apply(new MvccCommand.TrimHistory(400));
+        TreeMap<Long, Long> revisions = revisionsOf(1, 100, 1500);
+        long lender = revisions.ceilingKey(2L * FiledStore.FILE + 4000);
+        int at = (int) (lender % FiledStore.FILE);
+        int length = (int) (lender - revisions.lowerKey(lender));
         node.finishJobs();
-        String file = node.files().get(0);
-        node.disk.put(file, node.disk.bytes(node.files().get(1)).clone());
-        assertThat(verify(node)).isGreaterThan(400);
+        String file = node.files().get(2);
+        byte[] bytes = node.disk.bytes(file).clone();
+        System.arraycopy(bytes, at - length, bytes, at, length);
+        node.disk.put(file, bytes);
+        long borrower = revisions.higherEntry(lender).getValue();
+        apply(new MvccCommand.TrimHistory(borrower));
+        assertThat(verify(node)).isEqualTo(borrower + 1);
     }
 
-    @Test
-    void receiverOffersTheChangesWhoseLendersHaveArrived() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6, 7})
+    void receiverOffersEachChangeWhoseLenderHasArrived(int chunks) throws IOException {
         start(true);
-        overwrite(100, 10, 460);
+        TreeMap<Long, Long> revisions = revisionsOf(100, 1000, 50);
         byte[] snapshot = node.snapshot();
         FiledStore follower = new FiledStore(new CrashableFiles());
-        long arrived = send(follower, node.store.appliedIndex(), 40) / 500;
+        long arrived = send(follower, node.store.appliedIndex(), chunks);
         follower.directory.markReceived(node.store.appliedIndex());
         FiledStore installed = restart(follower.disk.powerLost(), snapshot);
-        assertThat(revision - verify(installed)).isBetween(arrived - 110, arrived - 90);
+        assertThat(verify(installed))
+                .isEqualTo(revisions.ceilingEntry(history().end() - arrived).getValue() + 100);
         assertThat(installed.warnings).isEmpty();
+    }
+
+    /** A start cannot read back across the jump, although a view has kept the files before it. */
+    @Test
+    void nothingIsBorrowedAcrossAJumpOfTheRevision() throws IOException {
+        start(true);
+        overwrite(10, 5, 100);
+        try (KeyView view = node.store.reader().keys(10)) {
+            apply(new MvccCommand.Advance(1000));
+            revision = 1000;
+            states.put(revision, List.copyOf(keys.values()));
+            overwrite(10, 5, 100);
+            verify(node, view);
+        }
+        byte[] snapshot = node.snapshot();
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isEqualTo(1001);
     }
 
     @Test

@@ -27,7 +27,9 @@ class WrittenBytesTest {
     void valueIsWrittenTwiceOnEachNode(int length, int keys, int rounds, long most) {
         cluster.propose(leader, SessionStamp.NONE, new MvccCommand.TrimHistory(0));
         cluster.run(SECOND);
-        put(length, keys, 5);
+        // The zeros that an idle log has written ahead must be used up.
+        put(65_536, 3, 25);
+        put(length, keys, 1);
         long before = writtenBytes();
 
         put(length, keys, rounds);
