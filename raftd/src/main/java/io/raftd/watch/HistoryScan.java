@@ -13,6 +13,9 @@ import java.util.Map;
  * quiet.
  */
 final class HistoryScan {
+    /** A range is busy once the scan has found this many bytes of changes in it. */
+    private static final long BUSY_BYTES = 1 << 20;
+
     /** The last revision to scan. */
     final long through;
 
@@ -22,12 +25,25 @@ final class HistoryScan {
     private Position next;
     private long examined;
 
+    /**
+     * How many ranges have yet to prove busy before the scan ends early, or -1 if it never does.
+     */
+    private int quietRanges = -1;
+
     /** {@code gapBytes} is the memory for the gaps of each {@link Span}. */
     HistoryScan(WatchIndex index, long from, long through, long gapBytes) {
         this.gapBytes = gapBytes;
         this.index = index;
         this.through = through;
         next = Position.startOf(from);
+    }
+
+    /**
+     * Lets the scan end once all of its ranges are busy, as if they changed all the way. A client
+     * that reads slowly opens its watch again and again, and must not cause a whole scan each time.
+     */
+    void endOnceBusy(int ranges) {
+        quietRanges = ranges;
     }
 
     /** Continues until the quota is used up. Returns whether the scan is complete. */
@@ -39,7 +55,7 @@ final class HistoryScan {
             index.forAll(range -> found(range, lost, end));
             next = Position.startOf(history.oldestRetained());
         }
-        ChangeCursor cursor = history.changes(next.revision(), next.index());
+        ChangeCursor cursor = history.changes(next.revision(), next.index(), false);
         while (cursor.advance(quota) && cursor.revision() <= through) {
             Position at = Position.of(cursor);
             if (quota.isUsedUp()) {
@@ -47,16 +63,25 @@ final class HistoryScan {
                 return false;
             }
             examined++;
-            int steps = index.forEach(cursor.key(), range -> found(range, at, at));
+            int steps = index.forEach(cursor.key(), range -> {
+                if (found(range, at, at).reaches(BUSY_BYTES, cursor.bytes())) {
+                    quietRanges--;
+                }
+            });
             quota.spend(Quota.KEY + (long) steps * Quota.KEY / 4);
             next = Position.behind(cursor);
+            if (quietRanges == 0) {
+                index.forAll(range -> found(range, at, Position.endOf(through)));
+                return true;
+            }
         }
         return !cursor.isInterrupted() || next.revision() > through;
     }
 
-    private void found(WatchedRange range, Position first, Position last) {
-        spans.computeIfAbsent(range, unused -> new Span(first, examined, gapBytes))
-                .extend(first, last, examined);
+    private Span found(WatchedRange range, Position first, Position last) {
+        Span span = spans.computeIfAbsent(range, unused -> new Span(first, examined, gapBytes));
+        span.extend(first, last, examined);
+        return span;
     }
 
     /** Returns the ranges that have changed. */

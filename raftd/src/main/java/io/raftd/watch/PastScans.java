@@ -83,6 +83,8 @@ final class PastScans {
         }
         HistoryScan past = new HistoryScan(
                 ranges, from, horizon.getAsLong(), distance == 0 ? 0 : cacheBytes / group.size());
+        past.endOnceBusy(
+                (int) group.stream().map(watch -> watch.range).distinct().count());
         lane.continueWith(quota -> {
             if (!past.advance(store.reader(), quota)) {
                 return true;

@@ -17,6 +17,7 @@ final class Span {
     private final int maxBounds;
     private Position last;
     private long lastCount;
+    private long bytes;
 
     /** For each gap, the revisions of the changes before and after it. */
     private long[] bounds = NO_GAPS;
@@ -44,6 +45,12 @@ final class Span {
         }
         last = to;
         lastCount = count;
+    }
+
+    /** Counts the size of a change, and returns whether that takes the sum to a limit. */
+    boolean reaches(long limit, long more) {
+        bytes += more;
+        return bytes >= limit && bytes - more < limit;
     }
 
     /** Returns the first place from {@code next} on at which the range may have changed. */

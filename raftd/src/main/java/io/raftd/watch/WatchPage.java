@@ -56,7 +56,7 @@ public final class WatchPage {
             Position last,
             boolean previous,
             Quota quota) {
-        ChangeCursor cursor = history.changes(from.revision(), from.index());
+        ChangeCursor cursor = history.changes(from.revision(), from.index(), previous);
         List<Change> changes = new ArrayList<>();
         Position end = Position.startOf(last.revision() + 1);
         Position next = from;
@@ -70,7 +70,7 @@ public final class WatchPage {
             }
             quota.spend(Quota.KEY / 4);
             if (cursor.isIn(keys)) {
-                Change change = cursor.change(previous);
+                Change change = cursor.change();
                 changes.add(change);
                 bytes += change.bytes(previous);
                 quota.spend(Quota.KEY + change.bytes(previous));

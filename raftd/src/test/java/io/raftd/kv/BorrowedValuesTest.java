@@ -2,7 +2,9 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.kv.command.Change;
 import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.history.History;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.storage.CrashableFiles;
@@ -92,6 +94,22 @@ class BorrowedValuesTest extends HistoryModel {
         node = restart(node.disk.powerLost(), snapshot);
         assertThat(verify(node)).isEqualTo(800);
         assertThat(node.warnings).isEmpty();
+    }
+
+    @Test
+    void lendersAreReadOnlyForThoseWhoWantTheOldValues() {
+        start(true);
+        overwrite(50, 4, 100);
+        node.finishJobs();
+        for (boolean previous : List.of(false, true)) {
+            Change change = node.await(quota -> {
+                ChangeCursor cursor = node.store.reader().changes(60, 0, previous);
+                return cursor.advance(quota) ? cursor.change() : null;
+            });
+            assertThat(change.previous())
+                    .usingRecursiveComparison()
+                    .isEqualTo(previous ? changes.get(58).previous() : null);
+        }
     }
 
     @Test

@@ -112,6 +112,35 @@ class ColdWatchesTest {
                         written.values().stream().flatMap(List::stream).sorted().toList());
     }
 
+    /** A slow client opens its watch anew after each MiB, so a whole scan would be quadratic. */
+    @Test
+    void busyWatchBeginsAsSoonHoweverLongTheHistoryIs() {
+        int first = readsBeforeTheFirstChange();
+        IntStream.range(0, 10_000).forEach(i -> write());
+        finish();
+        assertThat(readsBeforeTheFirstChange()).isLessThan(first * 5 / 4);
+    }
+
+    private void finish() {
+        while (turn()) {
+            assertThat(fileReads).isLessThan(20_000);
+        }
+    }
+
+    private int readsBeforeTheFirstChange() {
+        fileReads = 0;
+        List<Long> seen = watch(KeyRange.prefix(new byte[0]), 1);
+        while (seen.isEmpty()) {
+            turn();
+        }
+        int before = fileReads;
+        finish();
+        assertThat(seen)
+                .isEqualTo(
+                        written.values().stream().flatMap(List::stream).sorted().toList());
+        return before;
+    }
+
     @Test
     void recentWatchDoesNotWaitForAScanOfTheFiles() {
         watch(KeyRange.prefix(new byte[0]), 1);

@@ -18,6 +18,7 @@ public final class ChangeCursor {
     private final long from;
     private final long skip;
     private final long through;
+    private final boolean previous;
     private int nextChunk;
     private List<RecordedChange> changes = List.of();
     private int next;
@@ -27,8 +28,11 @@ public final class ChangeCursor {
      * Starts behind the first {@code skip} changes of revision {@code from}.
      *
      * @param base the store's revision before the last restore
+     * @param previous whether the changes are to have the items that they have replaced
      */
-    public ChangeCursor(History history, long base, long from, long skip, long through) {
+    public ChangeCursor(
+            History history, long base, long from, long skip, long through, boolean previous) {
+        this.previous = previous;
         log = history.log;
         this.base = base;
         this.from = from;
@@ -48,7 +52,7 @@ public final class ChangeCursor {
                     || log.chunks().get(nextChunk).firstRevision > through) {
                 return false;
             }
-            List<RecordedChange> loaded = log.changes(nextChunk, quota);
+            List<RecordedChange> loaded = log.changes(nextChunk, previous, quota);
             interrupted = loaded == null;
             if (loaded == null) {
                 return false;
@@ -110,11 +114,6 @@ public final class ChangeCursor {
     }
 
     public Change change() {
-        return change(true);
-    }
-
-    /** Returns the change, with or without the item that it has replaced. */
-    public Change change(boolean previous) {
         return new Change(
                 key(),
                 revision(),

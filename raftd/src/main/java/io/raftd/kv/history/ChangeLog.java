@@ -135,9 +135,9 @@ final class ChangeLog {
 
     /** Returns the changes of a chunk. See {@link ChunkCache#get}. */
     @Nullable
-    List<RecordedChange> changes(int chunk, Quota quota) {
+    List<RecordedChange> changes(int chunk, boolean whole, Quota quota) {
         List<RecordedChange> changes = chunks.get(chunk).changes;
-        return changes == null ? cache.get(chunks, chunk, quota) : changes;
+        return changes == null ? cache.get(chunks, chunk, whole, quota) : changes;
     }
 
     /** Returns the index of the chunk that has a position, or else of the next one. */

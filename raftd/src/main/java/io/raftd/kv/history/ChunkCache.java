@@ -13,56 +13,74 @@ import org.jspecify.annotations.Nullable;
 final class ChunkCache {
     private final ReadQueue reads;
     private final long maxBytes;
-    private final Map<Chunk, List<RecordedChange>> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Chunk, Loaded> cached = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Chunk, Signal> loading = new HashMap<>();
     private long bytes;
+
+    /** The changes of a chunk, and whether all have their old values. */
+    private record Loaded(List<RecordedChange> changes, boolean whole) {}
 
     ChunkCache(ReadQueue reads, long maxBytes) {
         this.reads = reads;
         this.maxBytes = maxBytes;
     }
 
-    /** Returns the changes of one of the chunks, or null if they have to be read or cannot be. */
+    /**
+     * Returns the changes of one of the chunks, or null if they have to be read or cannot be.
+     *
+     * @param whole whether they need their old values, each of which may take another read
+     */
     @Nullable
-    List<RecordedChange> get(List<Chunk> chunks, int i, Quota quota) {
+    List<RecordedChange> get(List<Chunk> chunks, int i, boolean whole, Quota quota) {
         Chunk wanted = chunks.get(i);
-        if (isAbsent(wanted)) {
+        if (isAbsent(wanted, whole)) {
             boolean sequential = i > 0 && cached.containsKey(chunks.get(i - 1));
             int end = i + 1;
             for (long size = wanted.heapBytes;
-                    sequential && end < chunks.size() && isAbsent(chunks.get(end));
+                    sequential && end < chunks.size() && isAbsent(chunks.get(end), whole);
                     end++) {
                 size += chunks.get(end).heapBytes;
                 if (size > maxBytes / 2) {
                     break;
                 }
             }
-            load(List.copyOf(chunks.subList(i, end)));
+            load(List.copyOf(chunks.subList(i, end)), whole);
         }
+        List<RecordedChange> changes = cached(wanted, whole);
         Signal loaded = loading.get(wanted);
-        if (loaded != null) {
+        if (changes == null && loaded != null) {
             quota.await(loaded);
         }
-        return cached.get(wanted);
+        return changes;
     }
 
-    private boolean isAbsent(Chunk chunk) {
-        return chunk.changes == null && !cached.containsKey(chunk) && !loading.containsKey(chunk);
+    private @Nullable List<RecordedChange> cached(Chunk chunk, boolean whole) {
+        Loaded found = cached.get(chunk);
+        return found == null || whole && !found.whole ? null : found.changes;
     }
 
-    private void load(List<Chunk> chunks) {
+    private boolean isAbsent(Chunk chunk, boolean whole) {
+        return chunk.changes == null && cached(chunk, whole) == null && !loading.containsKey(chunk);
+    }
+
+    private void load(List<Chunk> chunks, boolean whole) {
         Signal loaded = new Signal();
         chunks.forEach(chunk -> loading.put(chunk, loaded));
         reads.submit(
                 false,
                 (sequential, scattered) -> {
-                    Map<Chunk, List<RecordedChange>> read = new LinkedHashMap<>();
+                    Map<Chunk, Loaded> read = new LinkedHashMap<>();
                     for (Chunk chunk : chunks) {
                         List<RecordedChange> changes = chunk.read(sequential);
-                        for (int i = 0; i < changes.size(); i++) {
+                        for (int i = 0; whole && i < changes.size(); i++) {
                             changes.set(i, changes.get(i).completed(scattered));
                         }
-                        read.put(chunk, changes);
+                        read.put(
+                                chunk,
+                                new Loaded(
+                                        changes,
+                                        changes.stream()
+                                                .allMatch(each -> each.absentBytes() == 0)));
                     }
                     return read;
                 },
@@ -73,8 +91,8 @@ final class ChunkCache {
                 });
     }
 
-    private void keep(Chunk chunk, List<RecordedChange> changes) {
-        bytes += chunk.heapBytes;
+    private void keep(Chunk chunk, Loaded changes) {
+        bytes += cached.remove(chunk) == null ? chunk.heapBytes : 0;
         for (Iterator<Chunk> oldest = cached.keySet().iterator();
                 bytes > maxBytes && oldest.hasNext();
                 oldest.remove()) {

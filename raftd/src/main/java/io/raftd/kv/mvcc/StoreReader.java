@@ -113,11 +113,16 @@ public final class StoreReader implements StateMachine.Answer {
      * @param skip how many changes of that revision to leave out
      */
     public ChangeCursor changes(long from, long skip) {
+        return changes(from, skip, true);
+    }
+
+    /** Does the same, but without the previous items unless they are wanted, which is cheaper. */
+    public ChangeCursor changes(long from, long skip, boolean previous) {
         if (from < oldestRetained()) {
             throw new IllegalArgumentException(
                     "revision " + from + " is older than the oldest, " + oldestRetained());
         }
-        return new ChangeCursor(keys.history(), keys.base(), from, skip, revision());
+        return new ChangeCursor(keys.history(), keys.base(), from, skip, revision(), previous);
     }
 
     /**
