@@ -154,6 +154,8 @@ public final class SegmentedLog {
         if (!endsWithMark) {
             putMark();
         }
+        // A full log needs as much as an idle one, or each write would end its alarm.
+        long needed = full ? ahead : ahead / 2;
         long bytes = 0;
         for (Entry entry : entries) {
             Segment segment = active();
@@ -184,10 +186,10 @@ public final class SegmentedLog {
         endsWithMark = false;
         averageBatch += (bytes - averageBatch) / 8;
         if (bytes < step / 16 && averageBatch < SMALL_BATCH) {
-            keepAhead(neededAhead());
+            keepAhead(needed);
             freeBytes = disk.freeBytes();
         } else {
-            checkFreeSpace();
+            checkFreeSpace(needed);
         }
     }
 
@@ -464,14 +466,9 @@ public final class SegmentedLog {
      * Checks the free space instead of preallocating. Preallocation writes every byte twice, first
      * as a zero. For large batches, this extra work outweighs the faster fsync.
      */
-    private void checkFreeSpace() {
+    private void checkFreeSpace(long needed) {
         freeBytes = disk.freeBytes();
-        full = reserved() + freeBytes < neededAhead();
-    }
-
-    /** A full log needs as much as {@link #idle} does, or each write would end its alarm. */
-    private long neededAhead() {
-        return full ? ahead : ahead / 2;
+        full = reserved() + freeBytes < needed;
     }
 
     /** Returns the number of bytes that can be appended even if the disk fills up. */
