@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   change = frame(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
  *            length(2) key cell cell CRC32C(4) frame(4)
- *   frame  = format(4 bits, its ordinal) length(28 bits)
+ *   frame  = format(4 bits, its code) length(28 bits)
  *   cell   = -1(4) | length(4) value create revision(8) mod revision(8) version(8) lease(8)
  * </pre>
  *
@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 enum ChangeFormat {
     /** The only format below feature level {@value History#BORROWING_LEVEL}. */
-    FIXED,
+    FIXED(0),
 
     /**
      * Each number but the frames and the checksum is an unsigned LEB128, and the length in a cell
      * is one more.
      */
-    COMPACT,
+    COMPACT(1),
 
     /** Like {@link #COMPACT}, without the bytes of the old value. The previous change has them. */
-    BORROWING;
+    BORROWING(2);
 
     /** The most by which a change that borrows may lie behind the previous one. */
     static final long MAX_BORROWING_DISTANCE = 32 << 20;
 
-    private static final ChangeFormat[] ALL = values();
+    private static final ChangeFormat[] BY_CODE = {FIXED, COMPACT, BORROWING};
     private static final int LENGTH_BITS = 28;
     private static final int TRAILER_BYTES = 8;
     private static final int MIN_BYTES = 21;
@@ -45,10 +45,16 @@ enum ChangeFormat {
     private static final int ABSENT = -1;
     private static final Value NO_VALUE = Value.of(new byte[0]);
 
+    private final int code;
+
+    ChangeFormat(int code) {
+        this.code = code;
+    }
+
     /** Returns the length of a change with this frame, or -1 if none can have it. */
     static int length(int frame) {
         int length = frame & (1 << LENGTH_BITS) - 1;
-        return frame >>> LENGTH_BITS < ALL.length && length >= MIN_BYTES && length <= MAX_BYTES
+        return frame >>> LENGTH_BITS < BY_CODE.length && length >= MIN_BYTES && length <= MAX_BYTES
                 ? length
                 : -1;
     }
@@ -89,7 +95,7 @@ enum ChangeFormat {
 
     void encode(RecordedChange change, ByteBuffer out) {
         int start = out.position();
-        int frame = ordinal() << LENGTH_BITS | change.length();
+        int frame = code << LENGTH_BITS | change.length();
         out.putInt(frame);
         put(out, change.revision(), Long.BYTES);
         put(out, change.index(), Integer.BYTES);
@@ -130,7 +136,7 @@ enum ChangeFormat {
                 || in.getInt(start + length - TRAILER_BYTES) != checksum(in, start, length)) {
             return null;
         }
-        return ALL[frame >>> LENGTH_BITS].decodeFields(position, in, length);
+        return BY_CODE[frame >>> LENGTH_BITS].decodeFields(position, in, length);
     }
 
     private RecordedChange decodeFields(long position, ByteBuffer in, int length) {
