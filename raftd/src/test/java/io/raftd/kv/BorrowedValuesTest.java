@@ -10,6 +10,7 @@ import io.raftd.kv.mvcc.KeyView;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -140,8 +141,8 @@ class BorrowedValuesTest extends HistoryModel {
     }
 
     /** Overwrites some keys in turn, and returns the revisions by the positions of the changes. */
-    private TreeMap<Long, Long> revisionsOf(int count, int changes, int length) {
-        TreeMap<Long, Long> revisions = new TreeMap<>();
+    private NavigableMap<Long, Long> revisionsOf(int count, int changes, int length) {
+        NavigableMap<Long, Long> revisions = new TreeMap<>();
         for (int i = 0; i < changes; i++) {
             revisions.put(history().end(), revision + 1);
             put("k" + i % count, length);
@@ -153,7 +154,7 @@ class BorrowedValuesTest extends HistoryModel {
     @Test
     void changeOfAnotherRevisionLendsNothing() {
         start(true);
-        TreeMap<Long, Long> revisions = revisionsOf(1, 100, 1500);
+        NavigableMap<Long, Long> revisions = revisionsOf(1, 100, 1500);
         long lender = revisions.ceilingKey(2L * FiledStore.FILE + 4000);
         int at = (int) (lender % FiledStore.FILE);
         int length = (int) (lender - revisions.lowerKey(lender));
@@ -171,7 +172,7 @@ class BorrowedValuesTest extends HistoryModel {
     @ValueSource(ints = {4, 5, 6, 7})
     void receiverOffersEachChangeWhoseLenderHasArrived(int chunks) throws IOException {
         start(true);
-        TreeMap<Long, Long> revisions = revisionsOf(100, 1000, 50);
+        NavigableMap<Long, Long> revisions = revisionsOf(100, 1000, 50);
         byte[] snapshot = node.snapshot();
         FiledStore follower = new FiledStore(new CrashableFiles());
         long arrived = send(follower, node.store.appliedIndex(), chunks);
