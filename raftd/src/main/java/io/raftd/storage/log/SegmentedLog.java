@@ -37,7 +37,7 @@ public final class SegmentedLog {
     private static final int BATCH = 256 << 10;
     private static final int MAX_AHEAD = 4 << 20;
 
-    /** The average size of a batch up to which zeros save more time than they take. */
+    /** The average size of a batch from which the log writes no more zeros ahead. */
     private static final int SMALL_BATCH = 8 << 10;
 
     private final FailStopFiles disk;
