@@ -70,7 +70,7 @@ final class OperatedRun {
                 0,
                 0,
                 settings,
-                calm.segmentSize(),
+                calm.sizes(),
                 new SnapshotPolicy(1 << 20, random.pick(List.of(30, 1000))),
                 calm.network(),
                 calm.clocks(),

@@ -30,7 +30,7 @@ class FaultTest {
                 calm.clients(),
                 calm.think(),
                 calm.settings(),
-                calm.segmentSize(),
+                calm.sizes(),
                 new SnapshotPolicy(1 << 20, 50),
                 calm.network(),
                 calm.clocks(),

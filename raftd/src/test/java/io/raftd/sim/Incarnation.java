@@ -153,7 +153,7 @@ final class Incarnation implements NodeHost {
                 machine.address(),
                 machine.bootstrap(),
                 world.settings(),
-                world.inboxBytes(),
+                world.plan().sizes().inbox(),
                 world.plan().snapshots(),
                 machine.capabilities(),
                 machine.budget(),

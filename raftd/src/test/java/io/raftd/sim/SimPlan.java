@@ -17,7 +17,7 @@ import java.util.Set;
  * @param clients the number of concurrent clients
  * @param think a client's mean pause between two requests
  * @param settings the settings of the Raft core
- * @param segmentSize the size of a log segment in bytes
+ * @param sizes the sizes of segments and inboxes
  * @param snapshots the policy for taking snapshots
  * @param network the quality of the links when no fault is active
  * @param clocks the inaccuracy of the clocks
@@ -32,7 +32,7 @@ public record SimPlan(
         int clients,
         long think,
         Settings settings,
-        long segmentSize,
+        Sizes sizes,
         SnapshotPolicy snapshots,
         Network network,
         Clocks clocks,
@@ -42,11 +42,16 @@ public record SimPlan(
         boolean coordination) {
     public static final long MILLISECOND = 1_000_000;
     public static final long SECOND = 1000 * MILLISECOND;
-    private static final long SMALLEST_SEGMENT = 64 << 10;
     /** The largest rate error that a fault can add to a clock's normal drift. */
     static final double MAX_RATE_ERROR = 0.1;
     /** The longest read lease, in election timeouts. */
     static final int LONGEST_LEASE = 2;
+
+    /** The size of a log segment and of a node's inbox, in bytes. */
+    public record Sizes(long segment, long inbox) {
+        /** A short run fills such a segment, and a burst of writes fills such an inbox. */
+        static final Sizes SMALL = new Sizes(64 << 10, 4 << 10);
+    }
 
     /**
      * The quality of the links.
@@ -79,7 +84,7 @@ public record SimPlan(
                 0,
                 20 * MILLISECOND,
                 Settings.of(SECOND, SECOND / 10),
-                SMALLEST_SEGMENT,
+                Sizes.SMALL,
                 SnapshotPolicy.DEFAULT,
                 Network.GOOD,
                 Clocks.GOOD,
@@ -97,7 +102,7 @@ public record SimPlan(
                 0,
                 20 * MILLISECOND,
                 Settings.of(SECOND, SECOND / 10, 8 << 20, 8 << 10),
-                SMALLEST_SEGMENT,
+                Sizes.SMALL,
                 new SnapshotPolicy(400 << 10, 10_000),
                 Network.GOOD,
                 Clocks.GOOD,
@@ -114,7 +119,7 @@ public record SimPlan(
                 clients,
                 think,
                 settings,
-                segmentSize,
+                sizes,
                 snapshots,
                 network,
                 clocks,
@@ -129,14 +134,14 @@ public record SimPlan(
         return coordination || faults.contains(Fault.DOWNGRADE);
     }
 
-    SimPlan withSegments(long bytes) {
+    SimPlan withSizes(Sizes others) {
         return new SimPlan(
                 seed,
                 nodes,
                 clients,
                 think,
                 settings,
-                bytes,
+                others,
                 snapshots,
                 network,
                 clocks,
@@ -153,7 +158,7 @@ public record SimPlan(
                 number,
                 think,
                 settings,
-                segmentSize,
+                sizes,
                 snapshots,
                 network,
                 clocks,
@@ -183,7 +188,7 @@ public record SimPlan(
                 clients,
                 think,
                 compacting,
-                segmentSize,
+                sizes,
                 new SnapshotPolicy(1 << 20, 5),
                 network,
                 clocks,
@@ -201,7 +206,7 @@ public record SimPlan(
                 clients,
                 think,
                 settings,
-                segmentSize,
+                sizes,
                 snapshots,
                 network,
                 clocks,
@@ -231,7 +236,7 @@ public record SimPlan(
                 3,
                 SECOND / 2,
                 shipped,
-                segmentSize,
+                sizes,
                 snapshots,
                 network,
                 clocks,
@@ -268,7 +273,7 @@ public record SimPlan(
                 clients,
                 think,
                 settings(random),
-                SMALLEST_SEGMENT,
+                Sizes.SMALL,
                 new SnapshotPolicy(1 << 20, random.pick(List.of(5, 30, 30, 200, 1_000_000))),
                 network(random),
                 new Clocks(

@@ -32,9 +32,6 @@ public final class Simulator {
     private static final int FIRST_PORT = 7001;
     private static final int LINES = 200;
 
-    /** The size of a node's inbox, small enough for a burst of writes to fill. */
-    private static final long INBOX_BYTES = 4 << 10;
-
     private final SimPlan plan;
     private final SeededRandom random;
     private final EventQueue events = new EventQueue();
@@ -112,7 +109,8 @@ public final class Simulator {
         this.operated = operated;
         this.plan = plan;
         timeline = new EventTrace(events, lines);
-        invariants = new Invariants(new MemoryBounds(plan.settings(), inboxBytes(), this::state));
+        invariants = new Invariants(
+                new MemoryBounds(plan.settings(), plan.sizes().inbox(), this::state));
         random = new SeededRandom(plan.seed());
         network = new SimNetwork(
                 events,
@@ -236,16 +234,11 @@ public final class Simulator {
                 day,
                 day,
                 new Retention(Duration.ofSeconds(5), 0),
-                new Retention(day.time(), 3 * plan.segmentSize()),
+                new Retention(day.time(), 3 * plan.sizes().segment()),
                 Retention.NONE);
         return new DataDirectory.Options(
-                plan.segmentSize(),
+                plan.sizes().segment(),
                 plan.duration() == 0 ? day : random.fork("archive").pick(choices));
-    }
-
-    long inboxBytes() {
-        // A plan with segments of the real size has room for real batches.
-        return Math.max(INBOX_BYTES, plan.segmentSize() / 256);
     }
 
     /** Returns the state size limit, which each node reads when it starts. */

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * on timing, which decides the size of the log's batches.
  */
 class WrittenBytesTest {
-    private final Scenario cluster = new Scenario(
-            SimPlan.calm(1, 3).withSegments(64 << 20).withFaults(Set.of(Fault.DOWNGRADE)));
+    private final Scenario cluster = new Scenario(SimPlan.calm(1, 3)
+            .withSizes(new SimPlan.Sizes(64 << 20, 256 << 10))
+            .withFaults(Set.of(Fault.DOWNGRADE)));
     private final SimNode leader = cluster.leader();
 
     /** Each node needs the value once for its log, and once for its history. */
