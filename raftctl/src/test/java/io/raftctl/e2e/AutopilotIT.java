@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.cluster.ConcurrentClients;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.TestRun;
@@ -128,7 +129,9 @@ class AutopilotIT {
                             .stderr()
                             .contains("waits for the cluster to have a leader"));
         }
-        assertThat(cluster.ctl("doctor").out())
+        Ended doctor = cluster.ctl("doctor");
+        assertThat(doctor.out())
+                .as("%s", doctor)
                 .contains("NO_QUORUM", "raftctl recover survey")
                 .doesNotContain("member replace");
     }
