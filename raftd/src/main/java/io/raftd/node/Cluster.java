@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** The parts of a node that exist only once it belongs to a cluster. */
 final class Cluster {
     final UUID id;
-    final @Nullable Entry genesis;
     final Raft raft;
     final AppliedState machine;
     final StateLimit limit;
@@ -27,9 +26,7 @@ final class Cluster {
     final MemberCapabilities capabilities;
     final MemberHealth health;
     final Autopilot autopilot;
-
-    /** The time at which the leader sends its next invitations to new members, in ns. */
-    long admitAt;
+    final Invitations invitations;
 
     /** Whether the current configuration lists this replica as removed. */
     boolean listedRemoved;
@@ -45,10 +42,10 @@ final class Cluster {
             Ports ports,
             NodeOptions options,
             DiskQueue disk,
-            Supplier<LostFiles.Listener> files) {
+            Supplier<LostFiles.Listener> files,
+            long now) {
         health = new MemberHealth(raft, disk.watch());
         this.id = id;
-        this.genesis = genesis;
         this.raft = raft;
         Snapshot snapshot = raft.snapshot();
         machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
@@ -72,5 +69,6 @@ final class Cluster {
                 new AutopilotRequests(raft, health, limit, levelRaiser, requests),
                 ports.transport(),
                 ports.events());
+        invitations = new Invitations(id, genesis, raft, options.address(), ports.transport(), now);
     }
 }

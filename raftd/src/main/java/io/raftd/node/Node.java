@@ -1,23 +1,16 @@
 package io.raftd.node;
 
-import static java.util.Objects.requireNonNull;
-
 import io.raftd.node.autopilot.Discovery;
 import io.raftd.node.port.BootstrapMessage;
-import io.raftd.node.port.BootstrapMessage.Admitted;
 import io.raftd.node.port.BootstrapMessage.Application;
-import io.raftd.node.port.BootstrapMessage.Bootstrapped;
 import io.raftd.node.port.BootstrapMessage.Greeting;
 import io.raftd.node.port.Input;
-import io.raftd.node.port.InputHandler;
-import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine;
 import io.raftd.quorum.Fitness;
-import io.raftd.raft.PeerView;
 import io.raftd.raft.Priorities;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
@@ -26,7 +19,6 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
-import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
@@ -66,14 +58,10 @@ public final class Node {
     /** The time between turns while no timer is running, in ns. */
     private static final long IDLE_TURN_INTERVAL = 1_000_000_000;
 
-    /** The interval between a leader's invitations (see {@link #admit}), in ns. */
-    private static final long ADMIT_INTERVAL = 100_000_000;
-
     /** The interval between two calls of {@link StateMachine#checkFiles}, in ns. */
     private static final long FILE_CHECK_INTERVAL = 1_000_000_000;
 
     private final ReplicaId self;
-    private final InputHandler inputs = new Inputs();
     private final NodeOptions options;
     private final LongUnaryOperator randomness;
     private final Ports ports;
@@ -91,6 +79,7 @@ public final class Node {
     private LostFiles.Listener fileListener = LostFiles.Listener.NONE;
     private long inboxBytes;
     private @Nullable Cluster cluster;
+    private @Nullable InputRouter router;
     private int priority = Priorities.DEFAULT;
 
     private boolean removed;
@@ -167,8 +156,8 @@ public final class Node {
                 .findFirst()
                 .orElse(null);
         raft.priorities().set(priority);
-        cluster = new Cluster(id, genesis, raft, ports, options, disk, () -> fileListener);
-        cluster.admitAt = now;
+        cluster = new Cluster(id, genesis, raft, ports, options, disk, () -> fileListener, now);
+        router = new InputRouter(cluster, ports.storage(), disk, commitLag, () -> now);
         use(cluster, raft.configuration());
         return raft;
     }
@@ -312,7 +301,7 @@ public final class Node {
         c.repair.turn();
         c.memoryBackup.turn(now);
         disk.compact(c.raft.firstIndex());
-        admit(c);
+        c.invitations.sendIfDue(now);
         boolean left = c.listedRemoved && c.raft.configurationIndex() <= c.raft.commit();
         if ((left || c.mustRetire) && !c.retiring && !disk.isBusy()) {
             c.retiring = true;
@@ -321,37 +310,6 @@ public final class Node {
                 return () -> removed = true;
             });
         }
-    }
-
-    /**
-     * Sends an invitation to each member that has never answered this leader. An invitation carries
-     * the cluster id, which such a member may not know yet. Only the leader sends invitations.
-     */
-    private void admit(Cluster c) {
-        if (c.raft.roleName() != RoleName.LEADER
-                || c.raft.configurationIndex() > c.raft.commit()
-                || now - c.admitAt < 0) {
-            return;
-        }
-        c.admitAt = now + ADMIT_INTERVAL;
-        for (PeerView p : c.raft.peers()) {
-            Member m = p.answered() ? null : c.raft.configuration().member(p.replica());
-            if (m != null) {
-                ports.transport().send(m.address(), invitation(c, m.replica()));
-            }
-        }
-    }
-
-    /**
-     * Builds an invitation. If the receiver belongs to the cluster's first configuration, the
-     * invitation includes the first log entry. That entry lists the receiver as a voter and thus
-     * allows it to vote.
-     */
-    private BootstrapMessage invitation(Cluster c, ReplicaId member) {
-        Entry genesis = c.genesis;
-        return genesis != null && Bootstrap.lists(genesis, member)
-                ? new Bootstrapped(self, options.address(), c.id, genesis)
-                : new Admitted(self, options.address(), c.id, member);
     }
 
     /** Returns the time in ns at which the next turn is due, even if no input arrives. */
@@ -385,138 +343,15 @@ public final class Node {
         if (cluster != null && cluster.repair.turnsAway(input)) {
             return;
         }
-        if (cluster != null
-                || input instanceof Input.Completed
-                || input instanceof Input.ReceivedBootstrap) {
-            input.deliverTo(inputs);
-        } else {
-            refuseWithoutCluster(input);
-        }
-    }
-
-    /** Passes each input to the part of the node that deals with it. */
-    private final class Inputs implements InputHandler {
-        private Cluster joined() {
-            return requireNonNull(cluster);
-        }
-
-        @Override
-        public void on(Input.Completed input) {
+        if (input instanceof Input.Completed completed) {
             boolean busy = disk.isBusy();
-            input.effect().run();
+            completed.effect().run();
             diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
-        }
-
-        @Override
-        public void on(Input.ReceivedBootstrap input) {
-            receive(input.message());
-        }
-
-        @Override
-        public void on(Input.Received input) {
-            commitLag.received(input.message());
-            joined().raft.step(fitToDisk(joined().raft, input.message()));
-        }
-
-        @Override
-        public void on(Input.Receiving input) {
-            joined().raft.receiving(input.from());
-        }
-
-        @Override
-        public void on(Input.Propose input) {
-            joined().requests.add(input);
-        }
-
-        @Override
-        public void on(Input.Read input) {
-            joined().requests.add(input);
-        }
-
-        @Override
-        public void on(Input.TransferLeadership input) {
-            joined().requests.add(input);
-        }
-
-        @Override
-        public void on(Input.ChangeMembers input) {
-            joined().requests.add(input);
-        }
-
-        @Override
-        public void on(Input.ReadLog input) {
-            readLog(joined().raft, input);
-        }
-
-        @Override
-        public void on(Input.TakeSnapshot input) {
-            if (joined().repair.status().isBeyondRepair()) {
-                joined().memoryBackup.take(input, now);
-            } else {
-                joined().memoryBackup.supersede();
-                joined().snapshots.take(input);
-            }
-        }
-
-        @Override
-        public void on(Input.ReadSnapshot input) {
-            if (!joined().memoryBackup.read(input)) {
-                joined().snapshots.read(input, now);
-            }
-        }
-
-        @Override
-        public void on(Input.SendSnapshot input) {
-            joined().installs.send(input);
-        }
-
-        @Override
-        public void on(Input.ForceSnapshot input) {
-            joined().installs.force(input);
-        }
-
-        @Override
-        public void on(Input.Gone input) {
-            joined().raft.gone(input.replica());
-        }
-
-        @Override
-        public void on(Input.Met input) {
-            joined().capabilities.met(input.replica(), input.capabilities());
-            if (input.capabilities().featureLevel() < PeerHealth.LEVEL) {
-                joined().health.reported(input.replica(), PeerHealth.SOUND);
-            }
-        }
-
-        @Override
-        public void on(Input.Reported input) {
-            joined().health.reported(input.replica(), input.health());
-            joined().autopilot.reported(input.replica(), input.health().connections());
-        }
-
-        @Override
-        public void on(Input.Removed input) {
-            joined().mustRetire = true;
-        }
-    }
-
-    /**
-     * Strips the entries from an incoming message if the disk has no space for them. To the leader,
-     * the entries appear lost, so it resends them until there is space.
-     */
-    private Message fitToDisk(Raft raft, Message message) {
-        if (!(message instanceof AppendEntries a)) {
-            return message;
-        }
-        long bytes = 0;
-        for (Entry entry : a.entries()) {
-            bytes += entry.length();
-        }
-        return ports.storage().reserve(raft.undurableBytes(), bytes) ? message : a.withoutEntries();
-    }
-
-    private void refuseWithoutCluster(Input input) {
-        if (input instanceof Input.Request request) {
+        } else if (input instanceof Input.ReceivedBootstrap received) {
+            receive(received.message());
+        } else if (router != null && input instanceof Input.ForMember forMember) {
+            forMember.deliverTo(router);
+        } else if (input instanceof Input.Request request) {
             String message = self.node() + " has no cluster: " + outsider.hint();
             request.reply().refused(new Refusal(Reason.NO_LEADER, message));
         }
@@ -531,29 +366,7 @@ public final class Node {
         } else if (m instanceof Application application) {
             cluster.autopilot.receive(application);
         } else if (m instanceof Greeting g && g.cluster() == null) {
-            Entry genesis = cluster.genesis;
-            BootstrapMessage answer = genesis != null && Bootstrap.lists(genesis, g.from())
-                    ? new Bootstrapped(self, options.address(), cluster.id, genesis)
-                    : new Greeting(self, options.address(), cluster.id, List.of(), List.of());
-            ports.transport().send(g.address(), answer);
-        }
-    }
-
-    private void readLog(Raft raft, Input.ReadLog request) {
-        if (request.from() < raft.firstIndex() || request.from() > raft.durableIndex()) {
-            String message = "index " + request.from() + " is not in the log, which has "
-                    + raft.firstIndex() + " to " + raft.durableIndex();
-            request.reply().refused(new Refusal(Reason.INVALID, message));
-            return;
-        }
-        Runnable lost = () -> request.reply()
-                .refused(new Refusal(
-                        Reason.FAILED,
-                        self.node() + " has lost the file with index " + request.from()));
-        if (disk.canRead(request.from())) {
-            disk.read(request.from(), request.maxBytes(), request.reply()::done, lost);
-        } else {
-            lost.run();
+            cluster.invitations.answer(g);
         }
     }
 

@@ -16,16 +16,19 @@ import org.jspecify.annotations.Nullable;
 
 /** An event for a node to process: a peer's message, a client's request or a finished disk job. */
 public sealed interface Input {
-    /** Calls the handler's method for this kind of input. */
-    void deliverTo(InputHandler handler);
+    /** An input that a node can process only once it belongs to a cluster. */
+    sealed interface ForMember extends Input {
+        /** Calls the handler's method for this kind of input. */
+        void deliverTo(InputHandler handler);
+    }
 
     /** An input from a client. Every request gets exactly one reply. */
-    sealed interface Request extends Input {
+    sealed interface Request extends ForMember {
         Reply<?> reply();
     }
 
     /** A message from another replica. Its entries have already been verified. */
-    record Received(Message message) implements Input {
+    record Received(Message message) implements ForMember {
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);
@@ -33,7 +36,7 @@ public sealed interface Input {
     }
 
     /** Part of a message from another replica has arrived, and the rest is still in transit. */
-    record Receiving(ReplicaId from) implements Input {
+    record Receiving(ReplicaId from) implements ForMember {
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);
@@ -41,12 +44,7 @@ public sealed interface Input {
     }
 
     /** A message about forming or joining the cluster. */
-    record ReceivedBootstrap(BootstrapMessage message) implements Input {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record ReceivedBootstrap(BootstrapMessage message) implements Input {}
 
     /**
      * A command for the replicated state machine.
@@ -189,7 +187,7 @@ public sealed interface Input {
     }
 
     /** A member reports that a committed configuration has removed this replica. */
-    record Removed(String byWhom) implements Input {
+    record Removed(String byWhom) implements ForMember {
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);
@@ -197,7 +195,7 @@ public sealed interface Input {
     }
 
     /** A replica of this cluster has reported its health. */
-    record Reported(ReplicaId replica, PeerHealth health) implements Input {
+    record Reported(ReplicaId replica, PeerHealth health) implements ForMember {
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);
@@ -205,7 +203,7 @@ public sealed interface Input {
     }
 
     /** A replica of this cluster has reported its capabilities in a handshake. */
-    record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {
+    record Met(ReplicaId replica, PeerCapabilities capabilities) implements ForMember {
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);
@@ -216,7 +214,7 @@ public sealed interface Input {
      * A replica's process seems to have exited. The connection to the replica was reset, and
      * reconnecting failed with "connection refused".
      */
-    record Gone(ReplicaId replica) implements Input {
+    record Gone(ReplicaId replica) implements ForMember {
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);
@@ -234,10 +232,5 @@ public sealed interface Input {
     /**
      * A disk job has finished. {@code effect} delivers the job's result or throws its exception.
      */
-    record Completed(Runnable effect) implements Input {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Completed(Runnable effect) implements Input {}
 }

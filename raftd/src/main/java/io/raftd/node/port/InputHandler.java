@@ -1,12 +1,13 @@
 package io.raftd.node.port;
 
-/** Has a method for each kind of {@link Input}, so that the compiler finds a forgotten one. */
+/**
+ * Has a method for each kind of {@link Input.ForMember}, so that the compiler finds a forgotten
+ * one.
+ */
 public interface InputHandler {
     void on(Input.Received input);
 
     void on(Input.Receiving input);
-
-    void on(Input.ReceivedBootstrap input);
 
     void on(Input.Propose input);
 
@@ -33,6 +34,4 @@ public interface InputHandler {
     void on(Input.Gone input);
 
     void on(Input.ReadLog input);
-
-    void on(Input.Completed input);
 }

@@ -1,0 +1,158 @@
+package io.raftd.node;
+
+import io.raftd.node.port.Input;
+import io.raftd.node.port.InputHandler;
+import io.raftd.node.port.PeerHealth;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Refusal.Reason;
+import io.raftd.node.port.Storage;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+
+import java.util.function.LongSupplier;
+
+/** Passes each input of a member to the part of the node that deals with it. */
+final class InputRouter implements InputHandler {
+    private final Cluster cluster;
+    private final Storage storage;
+    private final DiskQueue disk;
+    private final CommitLag commitLag;
+    private final LongSupplier clock;
+
+    /** {@code clock} gives the time of the current turn, in ns. */
+    InputRouter(
+            Cluster cluster,
+            Storage storage,
+            DiskQueue disk,
+            CommitLag commitLag,
+            LongSupplier clock) {
+        this.cluster = cluster;
+        this.storage = storage;
+        this.disk = disk;
+        this.commitLag = commitLag;
+        this.clock = clock;
+    }
+
+    @Override
+    public void on(Input.Received input) {
+        commitLag.received(input.message());
+        cluster.raft.step(fitToDisk(input.message()));
+    }
+
+    @Override
+    public void on(Input.Receiving input) {
+        cluster.raft.receiving(input.from());
+    }
+
+    @Override
+    public void on(Input.Propose input) {
+        cluster.requests.add(input);
+    }
+
+    @Override
+    public void on(Input.Read input) {
+        cluster.requests.add(input);
+    }
+
+    @Override
+    public void on(Input.TransferLeadership input) {
+        cluster.requests.add(input);
+    }
+
+    @Override
+    public void on(Input.ChangeMembers input) {
+        cluster.requests.add(input);
+    }
+
+    @Override
+    public void on(Input.ReadLog input) {
+        readLog(input);
+    }
+
+    @Override
+    public void on(Input.TakeSnapshot input) {
+        if (cluster.repair.status().isBeyondRepair()) {
+            cluster.memoryBackup.take(input, clock.getAsLong());
+        } else {
+            cluster.memoryBackup.supersede();
+            cluster.snapshots.take(input);
+        }
+    }
+
+    @Override
+    public void on(Input.ReadSnapshot input) {
+        if (!cluster.memoryBackup.read(input)) {
+            cluster.snapshots.read(input, clock.getAsLong());
+        }
+    }
+
+    @Override
+    public void on(Input.SendSnapshot input) {
+        cluster.installs.send(input);
+    }
+
+    @Override
+    public void on(Input.ForceSnapshot input) {
+        cluster.installs.force(input);
+    }
+
+    @Override
+    public void on(Input.Gone input) {
+        cluster.raft.gone(input.replica());
+    }
+
+    @Override
+    public void on(Input.Met input) {
+        cluster.capabilities.met(input.replica(), input.capabilities());
+        if (input.capabilities().featureLevel() < PeerHealth.LEVEL) {
+            cluster.health.reported(input.replica(), PeerHealth.SOUND);
+        }
+    }
+
+    @Override
+    public void on(Input.Reported input) {
+        cluster.health.reported(input.replica(), input.health());
+        cluster.autopilot.reported(input.replica(), input.health().connections());
+    }
+
+    @Override
+    public void on(Input.Removed input) {
+        cluster.mustRetire = true;
+    }
+
+    /**
+     * Strips the entries from an incoming message if the disk has no space for them. To the leader,
+     * the entries appear lost, so it resends them until there is space.
+     */
+    private Message fitToDisk(Message message) {
+        if (!(message instanceof AppendEntries a)) {
+            return message;
+        }
+        long bytes = 0;
+        for (Entry entry : a.entries()) {
+            bytes += entry.length();
+        }
+        return storage.reserve(cluster.raft.undurableBytes(), bytes) ? message : a.withoutEntries();
+    }
+
+    private void readLog(Input.ReadLog request) {
+        Raft raft = cluster.raft;
+        if (request.from() < raft.firstIndex() || request.from() > raft.durableIndex()) {
+            String message = "index " + request.from() + " is not in the log, which has "
+                    + raft.firstIndex() + " to " + raft.durableIndex();
+            request.reply().refused(new Refusal(Reason.INVALID, message));
+            return;
+        }
+        Runnable lost = () -> request.reply()
+                .refused(new Refusal(
+                        Reason.FAILED,
+                        raft.self().node() + " has lost the file with index " + request.from()));
+        if (disk.canRead(request.from())) {
+            disk.read(request.from(), request.maxBytes(), request.reply()::done, lost);
+        } else {
+            lost.run();
+        }
+    }
+}
