@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one job runs at a time. Each job takes everything that is queued, so a single fsync
  * covers many writes. A job first does the reads, then does the writes, and finally compacts the
  * log. Reads come first, because a write can truncate the log and so remove entries that an earlier
- * read has asked for. A job removes at most one segment, because each takes an fsync, for which the
- * next writes wait.
+ * read has asked for. Each segment that a job removes takes an fsync, for which the next writes
+ * wait. So it removes only enough to outpace its own writes, which is usually one.
  *
  * <p>About once a second, a job begins by checking the files. While they are not usable, reads and
  * writes stay queued, and so do those of a job that has run into a lost file.
@@ -148,7 +148,7 @@ final class DiskQueue {
         committedIndex = entry.index();
     }
 
-    /** Allows the next job to remove the entries before {@code firstIndex}. */
+    /** Allows the next jobs to remove the entries before {@code firstIndex}. */
     void compact(long firstIndex) {
         compactTo = firstIndex;
         if (firstIndex >= intactFrom && !inGap.isEmpty()) {
@@ -172,8 +172,9 @@ final class DiskQueue {
             return;
         }
         boolean compact = compactTo > compacted;
-        long firstIndex =
-                compact ? Math.min(compactTo, ports.storage().afterOldestSegment()) : compactTo;
+        long firstIndex = compact
+                ? Math.min(compactTo, ports.storage().indexAfterOldest(2 * queuedBytes()))
+                : compactTo;
         List<Write> nextWrites = writes;
         List<Read> nextReads = reads;
         writes = new ArrayList<>();
@@ -209,6 +210,13 @@ final class DiskQueue {
                 }
             };
         });
+    }
+
+    private long queuedBytes() {
+        return writes.stream()
+                .flatMap(write -> write.entries().stream())
+                .mapToLong(Entry::length)
+                .sum();
     }
 
     /**

@@ -523,8 +523,8 @@ public final class DataDirectory implements Storage {
     }
 
     @Override
-    public long afterOldestSegment() {
-        return Objects.requireNonNull(stats).afterOldestSegment();
+    public long indexAfterOldest(long bytes) {
+        return Objects.requireNonNull(stats).indexAfterOldest(bytes);
     }
 
     @Override

@@ -110,8 +110,8 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
-    public long afterOldestSegment() {
-        return storage.afterOldestSegment();
+    public long indexAfterOldest(long bytes) {
+        return storage.indexAfterOldest(bytes);
     }
 
     @Override

@@ -9,8 +9,10 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how {@link DiskQueue} batches and orders the calls to the storage. */
@@ -48,6 +50,18 @@ class DiskQueueTest {
         assertThat(ports.storageCalls)
                 .containsExactly("compact", "persist", "compact", "compact", "compact");
         assertThat(ports.segmentStarts).containsExactly(40L);
+    }
+
+    @Test
+    void jobRemovesMoreSegmentsThanItsWritesFill() {
+        LongStream.rangeClosed(1, 20).forEach(i -> ports.segmentStarts.add(10 * i));
+        disk.compact(195);
+        List<Entry> entries =
+                Collections.nCopies(3 * ManualPorts.SEGMENT_BYTES / ENTRY.length() + 1, ENTRY);
+        disk.write(new Write(1, null, null, entries));
+        disk.start();
+        ports.runJobs();
+        assertThat(ports.segmentStarts).hasSize(13);
     }
 
     /** If a write or a compaction ran first, it could remove the entries that the read asks for. */

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * calls {@link #deliverResults}.
  */
 final class ManualPorts {
+    static final int SEGMENT_BYTES = 1000;
+
     /** The names of the storage methods that were called, in order. */
     final List<String> storageCalls = new ArrayList<>();
 
@@ -157,8 +159,11 @@ final class ManualPorts {
         }
 
         @Override
-        public long afterOldestSegment() {
-            return segmentStarts.isEmpty() ? Long.MAX_VALUE : segmentStarts.first();
+        public long indexAfterOldest(long bytes) {
+            return segmentStarts.stream()
+                    .skip(bytes / SEGMENT_BYTES)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
         }
 
         @Override

@@ -169,7 +169,7 @@ class InvariantsTest {
         }
 
         @Override
-        public long afterOldestSegment() {
+        public long indexAfterOldest(long bytes) {
             return Long.MAX_VALUE;
         }
 

@@ -132,8 +132,8 @@ record WatchedStorage(
     }
 
     @Override
-    public long afterOldestSegment() {
-        return storage.afterOldestSegment();
+    public long indexAfterOldest(long bytes) {
+        return storage.indexAfterOldest(bytes);
     }
 
     @Override

@@ -131,10 +131,10 @@ public interface Storage extends AutoCloseable {
     long cutFor(long bytes);
 
     /**
-     * Returns the index that follows the oldest segment, or Long.MAX_VALUE if that is the only one.
-     * This method never blocks.
+     * Returns the index that follows the oldest segments which together exceed a size, or
+     * Long.MAX_VALUE if the complete ones do not. This method never blocks.
      */
-    long afterOldestSegment();
+    long indexAfterOldest(long bytes);
 
     /**
      * Returns the latest plan for the disk, and notes the size of a snapshot of the current state

@@ -42,9 +42,16 @@ public record LogUsage(
         return 0;
     }
 
-    /** See {@link io.raftd.node.port.Storage#afterOldestSegment}. */
-    public long afterOldestSegment() {
-        return sealed.isEmpty() ? Long.MAX_VALUE : sealed.get(0).lastIndex + 1;
+    /** See {@link io.raftd.node.port.Storage#indexAfterOldest}. */
+    public long indexAfterOldest(long bytes) {
+        long found = 0;
+        for (Segment segment : sealed) {
+            found += segment.bytes;
+            if (found > bytes) {
+                return segment.lastIndex + 1;
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** See {@link io.raftd.node.port.Storage#cutFor}. */
