@@ -37,6 +37,7 @@
  *   .member-limits                  the state limits that the other members last reported
  *   .rights-revision                how recent the users and roles must be before they count
  *   .log-rewritten                  empty; a repair of lost files may have left a gap
+ *   .ballast                        zeros that hold space for the log; it may be deleted
  *   identity                        the directory's format, node id, disk id, cluster id and parent
  *                                   cluster; whether the replica is removed or rebuilding
  *   hardstate                       the term and vote, in two copies
@@ -94,8 +95,9 @@
  * preallocation, because writing every byte twice would cost more than it saves.
  *
  * <p>Preallocation also keeps a few megabytes available for pending writes when the disk fills up.
- * This does not work on copy-on-write and network file systems, which allocate new space for every
- * write. On those file systems, the log counts as full as soon as free space drops to a few
+ * For large batches, the ballast does that: it is written once, and deleted when a write needs its
+ * space. Neither works on copy-on-write and network file systems, which allocate new space for
+ * every write. On those file systems, the log counts as full as soon as free space drops to a few
  * megabytes.
  *
  * <p>A segment that reaches its size limit is fsynced before the next segment is created. Every

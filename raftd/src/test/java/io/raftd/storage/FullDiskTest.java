@@ -126,6 +126,22 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
     }
 
+    @Case("S42")
+    @Test
+    void acceptedEntriesTakeTheBallastWhenLargeBatchesHaveUsedUpTheZeros() {
+        for (int round = 0; round < 2; round++) {
+            d.files.limit(Long.MAX_VALUE);
+            for (int i = 0; i < 4; i++) {
+                d.append(1, 5000);
+            }
+            assertThat(d.storage().isFull()).isFalse();
+            d.files.limit(d.files.used());
+            assertThat(d.append(1, 5000).storage().isFull()).isTrue();
+            d.append(2, 5000);
+            assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
+        }
+    }
+
     @Test
     void acceptedEntriesDisplaceTheArchiveAndThenTheOldestHistory() throws IOException {
         d.files.createDirectory("archive");

@@ -22,6 +22,9 @@ public final class DirectoryLayout {
     /** The directory of the damaged files that were last set aside. */
     public static final String DAMAGED = "damaged";
 
+    /** A file of zeros, whose space the log takes if the disk suddenly fills up. */
+    public static final String BALLAST = ".ballast";
+
     /** The diagnostic messages of a detached node. */
     public static final String MESSAGES = "raftd.log";
 

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives up the archive, and then the history, for a write without which the node would end. That is
- * needed only if another program has just taken all free space. The owners of these files expect
- * that any may be missing.
+ * Gives up the ballast, the archive and then the history, for a write without which the node would
+ * end. That is needed only if another program has just taken all free space. The owners of these
+ * files expect that any may be missing.
  */
 final class OptionalFiles {
     private OptionalFiles() {}
@@ -38,7 +38,8 @@ final class OptionalFiles {
 
     /** Leaves out the file of the history that is being written. */
     private static List<String> oldestFirst(DataFiles files) throws IOException {
-        List<String> all = new ArrayList<>(paths(files, ArchivedFiles.DIRECTORY, ""));
+        List<String> all = new ArrayList<>(List.of(DirectoryLayout.BALLAST));
+        all.addAll(paths(files, ArchivedFiles.DIRECTORY, ""));
         List<String> history = paths(files, DirectoryLayout.HISTORY, ".history");
         all.addAll(history.subList(0, Math.max(0, history.size() - 1)));
         return all;

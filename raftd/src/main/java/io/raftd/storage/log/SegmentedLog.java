@@ -6,6 +6,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.Segment.Slot;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The log preallocates space by writing zeros, a fixed number of bytes (one step) at a time. The
  * fsync of a batch then has no file metadata to write. When another step does not fit on the disk,
  * the log reports itself as full. Pending writes can still use the space already preallocated.
+ * Large batches go without zeros. A ballast file then holds that space for them.
  */
 public final class SegmentedLog {
 
@@ -468,7 +470,30 @@ public final class SegmentedLog {
      */
     private void checkFreeSpace(long needed) {
         freeBytes = disk.freeBytes();
-        full = reserved() + freeBytes < needed;
+        full = reserved() + freeBytes < needed || !keepBallast();
+    }
+
+    /**
+     * Writes the ballast unless it is there, and returns false if it does not fit. A write that
+     * finds the disk full deletes it.
+     */
+    private boolean keepBallast() {
+        if (!disk.reservesRoom()) {
+            return true;
+        }
+        String file = DirectoryLayout.BALLAST;
+        DataFiles.Stat found = disk.stat(file);
+        if (found != null && found.size() >= ahead / 2) {
+            return true;
+        }
+        boolean fits = disk.tryCreate(file) && disk.tryZero(file, 0, ahead / 2);
+        if (fits) {
+            disk.release(file);
+        } else {
+            disk.delete(file);
+        }
+        freeBytes = disk.freeBytes();
+        return fits;
     }
 
     /** Returns the number of bytes that can be appended even if the disk fills up. */
