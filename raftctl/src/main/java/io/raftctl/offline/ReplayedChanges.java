@@ -104,7 +104,7 @@ public final class ReplayedChanges {
         if (store.oldestRetained() > revision) {
             return false;
         }
-        ChangeCursor cursor = store.changes(revision, 0);
+        ChangeCursor cursor = store.changes(revision, 0, keys);
         while (cursor.advance(new Quota(Long.MAX_VALUE))) {
             if (cursor.isIn(keys)) {
                 Change change = cursor.change();

@@ -16,8 +16,8 @@ final class HistoryScan {
     /** A range is busy once the scan has found this many bytes of changes in it. */
     private static final long BUSY_BYTES = 1 << 20;
 
-    /** The last revision to scan. */
-    final long through;
+    /** The last revision to scan. It moves back if the scan {@link #endOnceBusy ends early}. */
+    long through;
 
     private final WatchIndex index;
     private final Map<WatchedRange, Span> spans = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ final class HistoryScan {
     }
 
     /**
-     * Lets the scan end once all of its ranges are busy, as if they changed all the way. A client
+     * Lets the scan end with the revision in which the last of its ranges becomes busy. A client
      * that reads slowly opens its watch again and again, and must not cause a whole scan each time.
      */
     void endOnceBusy(int ranges) {
@@ -55,25 +55,21 @@ final class HistoryScan {
             index.forAll(range -> found(range, lost, end));
             next = Position.startOf(history.oldestRetained());
         }
-        ChangeCursor cursor = history.changes(next.revision(), next.index(), false);
+        ChangeCursor cursor = history.changes(next.revision(), next.index(), null);
         while (cursor.advance(quota) && cursor.revision() <= through) {
             Position at = Position.of(cursor);
             if (quota.isUsedUp()) {
-
                 return false;
             }
             examined++;
             int steps = index.forEach(cursor.key(), range -> {
-                if (found(range, at, at).reaches(BUSY_BYTES, cursor.bytes())) {
-                    quietRanges--;
+                if (found(range, at, at).reaches(BUSY_BYTES, cursor.bytes())
+                        && --quietRanges == 0) {
+                    through = at.revision();
                 }
             });
             quota.spend(Quota.KEY + (long) steps * Quota.KEY / 4);
             next = Position.behind(cursor);
-            if (quietRanges == 0) {
-                index.forAll(range -> found(range, at, Position.endOf(through)));
-                return true;
-            }
         }
         return !cursor.isInterrupted() || next.revision() > through;
     }

@@ -3,6 +3,7 @@ package io.raftd.watch;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.mvcc.LocalStore;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.work.Lane;
 import io.raftd.work.Quota;
 import java.util.LinkedHashSet;
@@ -49,8 +50,12 @@ final class PastScans {
 
     /** Returns 0 for a watch that needs only the heap, and one more for each four times as much. */
     int distance(Watch watch) {
-        long buffers = store.reader().bytesFrom(watch.next.revision()) / cacheBytes;
-        return (Long.SIZE + 1 - Long.numberOfLeadingZeros(buffers)) / 2;
+        StoreReader history = store.reader();
+        if (!history.isCold(watch.next.revision())) {
+            return 0;
+        }
+        long buffers = history.bytesFrom(watch.next.revision()) / cacheBytes;
+        return (Long.SIZE + 1 - Long.numberOfLeadingZeros(buffers | 1)) / 2;
     }
 
     void add(Watch watch) {
@@ -76,13 +81,14 @@ final class PastScans {
         List<Watch> group = due.stream().limit(MAX_GROUP).toList();
         group.forEach(due::remove);
         WatchIndex ranges = new WatchIndex();
-        long from = horizon.getAsLong() + 1;
+        long newest = horizon.getAsLong();
+        long from = newest + 1;
         for (Watch watch : group) {
             ranges.add(watch.range);
             from = Math.min(from, watch.next.revision());
         }
         HistoryScan past = new HistoryScan(
-                ranges, from, horizon.getAsLong(), distance == 0 ? 0 : cacheBytes / group.size());
+                ranges, from, newest, distance == 0 ? 0 : cacheBytes / group.size());
         past.endOnceBusy(
                 (int) group.stream().map(watch -> watch.range).distinct().count());
         lane.continueWith(quota -> {
@@ -91,7 +97,7 @@ final class PastScans {
             }
             for (Watch watch : group) {
                 if (watch.state == Watch.State.RESUMING) {
-                    watch.scanned(past);
+                    watch.scanned(past, past.through < newest);
                     scanned.accept(watch);
                 }
             }

@@ -26,6 +26,9 @@ public final class Watch {
     /** The revision up to which a scan of the past has searched for this watch, or 0. */
     private long pastThrough;
 
+    /** Whether this scan has ended early, so that another one must search the rest. */
+    private boolean scannedInPart;
+
     /** What this scan has found and the watch has yet to deliver, or null. */
     private @Nullable Span past;
 
@@ -55,9 +58,17 @@ public final class Watch {
     }
 
     /** Takes the result of a scan of the past. */
-    void scanned(HistoryScan scan) {
+    void scanned(HistoryScan scan, boolean inPart) {
+        scannedInPart = inPart;
         past = scan.spans().get(range);
         pastThrough = scan.through;
+    }
+
+    /**
+     * Returns whether {@link #readUpTo} has last reached a part of the past that no scan has seen.
+     */
+    boolean needsScan() {
+        return scannedInPart && past == null;
     }
 
     /** Returns whether {@link #readUpTo} has last pointed into the scanned past. */

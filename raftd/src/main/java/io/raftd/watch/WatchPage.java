@@ -56,7 +56,8 @@ public final class WatchPage {
             Position last,
             boolean previous,
             Quota quota) {
-        ChangeCursor cursor = history.changes(from.revision(), from.index(), previous);
+        ChangeCursor cursor =
+                history.changes(from.revision(), from.index(), previous ? keys : null);
         List<Change> changes = new ArrayList<>();
         Position end = Position.startOf(last.revision() + 1);
         Position next = from;

@@ -95,7 +95,6 @@ public final class Watches {
         } else if (watch.next.revision() <= horizon()) {
             unsettle(watch);
             resuming.add(watch);
-
         } else {
             settle(watch);
         }
@@ -207,16 +206,17 @@ public final class Watches {
 
     /** Makes a watch idle, or queues it if it has more to deliver. */
     void settle(Watch watch) {
-        if (watch.readUpTo() == null) {
+        Position last = watch.readUpTo();
+        if (watch.needsScan()) {
+            resuming.add(watch);
+        } else if (last == null) {
             watch.state = State.IDLE;
             unsettled.remove(watch);
             watch.range.idle.add(watch);
-
         } else if (!watch.readsThePast()
                 && watch.next.index() == 0
                 && resuming.distance(watch) > 0) {
             // The rest has left the heap. One scan of it is cheaper than one for each watch.
-
             resuming.add(watch);
         } else {
             fallBehind(watch);

@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.ChangeCursor;
@@ -104,7 +105,9 @@ class BorrowedValuesTest extends HistoryModel {
         node.finishJobs();
         for (boolean previous : List.of(false, true)) {
             Change change = node.await(quota -> {
-                ChangeCursor cursor = node.store.reader().changes(60, 0, previous);
+                ChangeCursor cursor = node.store
+                        .reader()
+                        .changes(60, 0, previous ? KeyRange.prefix(new byte[0]) : null);
                 return cursor.advance(quota) ? cursor.change() : null;
             });
             assertThat(change.previous())
@@ -199,6 +202,27 @@ class BorrowedValuesTest extends HistoryModel {
         assertThat(verify(restart(node.disk.killed(), snapshot))).isEqualTo(1001);
     }
 
+    /** Few changes borrow here, so the new format saves hardly any room. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_500_000, 2_000_000})
+    void diskThatGetsTightKeepsAsManyRevisionsAsAtLevelFour(int freeBytes) {
+        assertThat(new BorrowedValuesTest().revisionsKept(5, freeBytes))
+                .isBetween(new BorrowedValuesTest().revisionsKept(4, freeBytes), 499L);
+    }
+
+    private long revisionsKept(int featureLevel, int freeBytes) {
+        level = featureLevel;
+        start(true);
+        IntStream.range(0, 500).forEach(i -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000));
+        node.finishJobs();
+        node.disk.limit(node.disk.used() + freeBytes);
+        for (int i = 0; i < 2; i++) {
+            node.store.checkFiles();
+            node.finishJobs();
+        }
+        return revision + 1 - node.store.reader().oldestRetained();
+    }
+
     @Test
     void newestChangesOutliveTheLendersThatAFullDiskTakes() {
         node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 64 << 10, Long.MAX_VALUE));
@@ -210,7 +234,7 @@ class BorrowedValuesTest extends HistoryModel {
             node.store.checkFiles();
             node.finishJobs();
         }
-        assertThat(node.disk.used()).isLessThan(400 * 500 * 3 / 4);
+        assertThat(node.disk.used()).as("less than one round of writes").isLessThan(400 * 500);
         assertThat(verify(node)).isBetween(revision - 200, revision - 15);
         for (int i = 0; i < 10; i++) {
             overwrite(400, 1, 500);

@@ -64,7 +64,7 @@ public record Contents(List<Item> items, long revision) {
     /** Returns the changes in a range of keys, from a revision on that the history has. */
     public static List<Change> changes(StoreReader store, KeyRange keys, long from) {
         List<Change> changes = new ArrayList<>();
-        ChangeCursor cursor = store.changes(from == 0 ? store.oldestRetained() : from, 0);
+        ChangeCursor cursor = store.changes(from == 0 ? store.oldestRetained() : from, 0, keys);
         while (cursor.advance(new Quota(0))) {
             if (cursor.isIn(keys)) {
                 changes.add(cursor.change());

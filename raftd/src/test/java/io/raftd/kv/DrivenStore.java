@@ -31,6 +31,10 @@ public final class DrivenStore {
         store.apply(log.raise());
     }
 
+    public void raise(int featureLevel) {
+        store.apply(log.raise(featureLevel));
+    }
+
     /** Returns a way to whichever store is current. */
     public LocalStore local() {
         return query -> store.query(query);

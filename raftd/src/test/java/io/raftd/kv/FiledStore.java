@@ -105,12 +105,12 @@ final class FiledStore {
             StoreReader reader = store.reader();
             changes.removeIf(change -> change.revision() < reader.oldestRetained());
             ChangeCursor cursor = next[0] < reader.oldestRetained()
-                    ? reader.changes(reader.oldestRetained(), 0)
-                    : reader.changes(next[0], next[1]);
+                    ? reader.changes(reader.oldestRetained(), 0, ALL)
+                    : reader.changes(next[0], next[1], ALL);
             while (cursor.advance(quota)) {
                 changes.add(cursor.change());
-                next[0] = cursor.revision();
-                next[1] = cursor.index() + 1;
+                next[0] = cursor.revision() + (cursor.endsRevision() ? 1 : 0);
+                next[1] = cursor.endsRevision() ? 0 : cursor.index() + 1;
             }
             return cursor.isInterrupted() ? null : changes;
         });

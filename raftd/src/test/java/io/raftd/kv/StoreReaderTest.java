@@ -205,7 +205,7 @@ class StoreReaderTest {
         assertThat(totals().historyBytes()).isZero();
         assertThat(store.reader().oldestRevision()).isEqualTo(revision);
         assertThat(contents(revision - 1)).isEqualTo(before);
-        ChangeCursor last = store.reader().changes(revision, KEYS - 1);
+        ChangeCursor last = store.reader().changes(revision, KEYS - 1, null);
         assertThat(last.advance(new Quota(0)) && last.endsRevision()).isTrue();
         assertThat(last.key()).isEqualTo(TestLog.bytes("key999"));
         apply(Transaction.of(put("new", 0)));

@@ -7,6 +7,8 @@ import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreHeap;
 import io.raftd.kv.TestLog;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.history.History;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Worker;
@@ -27,11 +29,9 @@ import org.junit.jupiter.api.Test;
 /** Watches that resume from the history's files. One read from them ends in each turn. */
 class ColdWatchesTest {
     private final ArrayDeque<Runnable> reads = new ArrayDeque<>();
+    private final CrashableFiles disk = new CrashableFiles();
     private final KeyValueStore machine = new KeyValueStore(
-            new HistorySpace(
-                    new HistoryDirectory(new CrashableFiles(), 64 << 10),
-                    64 << 10,
-                    Assertions::fail),
+            new HistorySpace(new HistoryDirectory(disk, 64 << 10), 64 << 10, Assertions::fail),
             StoreHeap.UNLIMITED);
     private final DrivenStore store = new DrivenStore(machine);
     private final StoreServices services = new StoreServices(
@@ -64,8 +64,13 @@ class ColdWatchesTest {
     }
 
     private List<Long> watch(KeyRange keys, long from) {
+        return watch(keys, from, false);
+    }
+
+    private List<Long> watch(KeyRange keys, long from, boolean previous) {
         List<Long> seen = new ArrayList<>();
-        services.watches().open(keys, from, new Watcher() {
+        WatchFeed feed = services.watches().feed(services.scheduler().lane()::submit, () -> true);
+        feed.open(keys, from, previous, new Watcher() {
             @Override
             public void changes(WatchPage page) {
                 page.changes().forEach(change -> seen.add(change.revision()));
@@ -119,6 +124,49 @@ class ColdWatchesTest {
         IntStream.range(0, 10_000).forEach(i -> write());
         finish();
         assertThat(readsBeforeTheFirstChange()).isLessThan(first * 5 / 4);
+    }
+
+    @Test
+    void watchesThatWereBusyOnceShareTheSearchOfTheQuietRest() {
+        long from = revision + 1;
+        List<String> keys = IntStream.range(0, 10).mapToObj(n -> "large" + n).toList();
+        List<Long> first = keys.stream().map(key -> store.put(1 << 20, key)).toList();
+        IntStream.range(0, 10_000).forEach(i -> write());
+        List<Long> last = keys.stream().map(key -> store.put(1, key)).toList();
+        long onePass = readsOf(() -> watch(KeyRange.of(TestLog.bytes("none")), from));
+
+        List<List<Long>> seen = new ArrayList<>();
+        assertThat(readsOf(() -> keys.forEach(
+                        key -> seen.add(watch(KeyRange.of(TestLog.bytes(key)), from)))))
+                .isLessThan(5 * onePass);
+        assertThat(seen)
+                .isEqualTo(IntStream.range(0, 10)
+                        .mapToObj(n -> List.of(first.get(n), last.get(n)))
+                        .toList());
+    }
+
+    @Test
+    void oldValuesAreReadOnlyForTheWatchedKeys() {
+        store.raise(History.BORROWING_LEVEL);
+        store.apply(new MvccCommand.TrimHistory(0));
+        long from = revision + 1;
+        IntStream.range(0, 5000).forEach(i -> store.put(20, "k" + random.nextInt(300)));
+        KeyRange one = KeyRange.of(TestLog.bytes("k7"));
+        long without = bytesOf(() -> watch(one, from, false));
+        assertThat(bytesOf(() -> watch(one, from, true))).isLessThan(without * 5 / 4);
+    }
+
+    private long readsOf(Runnable opening) {
+        fileReads = 0;
+        opening.run();
+        finish();
+        return fileReads;
+    }
+
+    private long bytesOf(Runnable opening) {
+        long before = disk.readBytes();
+        readsOf(opening);
+        return disk.readBytes() - before;
     }
 
     private void finish() {

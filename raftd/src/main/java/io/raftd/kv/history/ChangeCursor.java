@@ -18,7 +18,7 @@ public final class ChangeCursor {
     private final long from;
     private final long skip;
     private final long through;
-    private final boolean previous;
+    private final @Nullable KeyRange withPrevious;
     private int nextChunk;
     private List<RecordedChange> changes = List.of();
     private int next;
@@ -28,11 +28,16 @@ public final class ChangeCursor {
      * Starts behind the first {@code skip} changes of revision {@code from}.
      *
      * @param base the store's revision before the last restore
-     * @param previous whether the changes are to have the items that they have replaced
+     * @param withPrevious the keys whose changes are to have the items that they have replaced
      */
     public ChangeCursor(
-            History history, long base, long from, long skip, long through, boolean previous) {
-        this.previous = previous;
+            History history,
+            long base,
+            long from,
+            long skip,
+            long through,
+            @Nullable KeyRange withPrevious) {
+        this.withPrevious = withPrevious;
         log = history.log;
         this.base = base;
         this.from = from;
@@ -52,7 +57,7 @@ public final class ChangeCursor {
                     || log.chunks().get(nextChunk).firstRevision > through) {
                 return false;
             }
-            List<RecordedChange> loaded = log.changes(nextChunk, previous, quota);
+            List<RecordedChange> loaded = log.changes(nextChunk, withPrevious, quota);
             interrupted = loaded == null;
             if (loaded == null) {
                 return false;
@@ -118,7 +123,7 @@ public final class ChangeCursor {
                 key(),
                 revision(),
                 item(current().after()),
-                previous ? item(current().before()) : null);
+                withPrevious != null && isIn(withPrevious) ? item(current().before()) : null);
     }
 
     private @Nullable Item item(@Nullable Cell cell) {

@@ -2,6 +2,8 @@ package io.raftd.kv.history;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.keys.KeyRange;
+import io.raftd.node.port.HistoryFiles;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -73,9 +75,16 @@ final class ChangeLog {
                 && !writer.isFailing();
     }
 
-    /** Returns the index of the first chunk that the changes from a revision on need. */
-    int firstNeededBy(long revision) {
-        int first = chunkOf(revision);
+    /** Returns the index of the first chunk that has a place on the disk. */
+    int firstAllowed() {
+        long allowance = writer.allowance();
+        return Math.max(
+                firstNeededBy(chunkAt(end - allowance)),
+                chunkAt(end - HistoryFiles.withLenders(allowance)));
+    }
+
+    /** Returns the index of the first chunk that the chunks from {@code first} on need. */
+    int firstNeededBy(int first) {
         long needed = end;
         for (Chunk chunk : chunks.subList(first, chunks.size())) {
             if (chunk.start - needed >= ChangeFormat.MAX_BORROWING_DISTANCE) {
@@ -86,8 +95,8 @@ final class ChangeLog {
         return chunkAt(needed);
     }
 
-    /** Appends a change, whose position must be {@link #end}. */
-    void add(RecordedChange change) {
+    /** Appends a change, whose position must be {@link #end}. Returns whether it begins a chunk. */
+    boolean add(RecordedChange change) {
         if (open != null && open.isFull(space.chunkBytes(), change.index() == 0)) {
             seal();
         }
@@ -101,6 +110,7 @@ final class ChangeLog {
         open.cover(change);
         recentBytes += change.heapBytes();
         end = open.end;
+        return change.position() == open.start;
     }
 
     /** Has all changes so far written to the files. */
@@ -135,9 +145,9 @@ final class ChangeLog {
 
     /** Returns the changes of a chunk. See {@link ChunkCache#get}. */
     @Nullable
-    List<RecordedChange> changes(int chunk, boolean whole, Quota quota) {
+    List<RecordedChange> changes(int chunk, @Nullable KeyRange withOldValues, Quota quota) {
         List<RecordedChange> changes = chunks.get(chunk).changes;
-        return changes == null ? cache.get(chunks, chunk, whole, quota) : changes;
+        return changes == null ? cache.get(chunks, chunk, withOldValues, quota) : changes;
     }
 
     /** Returns the index of the chunk that has a position, or else of the next one. */

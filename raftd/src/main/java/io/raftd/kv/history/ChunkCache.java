@@ -1,5 +1,6 @@
 package io.raftd.kv.history;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.work.Quota;
 import io.raftd.work.Signal;
 import java.util.HashMap;
@@ -9,16 +10,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Brings chunks back from the files, and keeps those that were used last. */
+/**
+ * Brings chunks back from the files, and keeps those that were used last. A borrowed value takes a
+ * read of its own, so a chunk has only those that a reader has asked for.
+ */
 final class ChunkCache {
     private final ReadQueue reads;
     private final long maxBytes;
-    private final Map<Chunk, Loaded> cached = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Chunk, Signal> loading = new HashMap<>();
+    private final Map<Chunk, List<RecordedChange>> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Load, Signal> loading = new HashMap<>();
     private long bytes;
 
-    /** The changes of a chunk, and whether all have their old values. */
-    private record Loaded(List<RecordedChange> changes, boolean whole) {}
+    /**
+     * A read in progress. All readers share that of an absent chunk, for which {@code keys} is
+     * null. Those of one range share the read of its old values.
+     */
+    private record Load(Chunk chunk, @Nullable KeyRange keys) {}
 
     ChunkCache(ReadQueue reads, long maxBytes) {
         this.reads = reads;
@@ -28,71 +35,90 @@ final class ChunkCache {
     /**
      * Returns the changes of one of the chunks, or null if they have to be read or cannot be.
      *
-     * @param whole whether they need their old values, each of which may take another read
+     * @param keys the keys whose changes need their old values, or null for none
      */
     @Nullable
-    List<RecordedChange> get(List<Chunk> chunks, int i, boolean whole, Quota quota) {
+    List<RecordedChange> get(List<Chunk> chunks, int i, @Nullable KeyRange keys, Quota quota) {
         Chunk wanted = chunks.get(i);
-        if (isAbsent(wanted, whole)) {
-            boolean sequential = i > 0 && cached.containsKey(chunks.get(i - 1));
-            int end = i + 1;
-            for (long size = wanted.heapBytes;
-                    sequential && end < chunks.size() && isAbsent(chunks.get(end), whole);
-                    end++) {
-                size += chunks.get(end).heapBytes;
-                if (size > maxBytes / 2) {
-                    break;
-                }
-            }
-            load(List.copyOf(chunks.subList(i, end)), whole);
+        List<RecordedChange> changes = cached(wanted, keys);
+        if (changes != null) {
+            return changes;
         }
-        List<RecordedChange> changes = cached(wanted, whole);
-        Signal loaded = loading.get(wanted);
-        if (changes == null && loaded != null) {
+        Load load = new Load(wanted, cached.containsKey(wanted) ? keys : null);
+        if (!loading.containsKey(load)) {
+            start(load.keys == null ? withReadAhead(chunks, i) : List.of(load), keys);
+        }
+        Signal loaded = loading.get(load);
+        if (loaded != null) {
             quota.await(loaded);
         }
-        return changes;
+        return cached(wanted, keys);
     }
 
-    private @Nullable List<RecordedChange> cached(Chunk chunk, boolean whole) {
-        Loaded found = cached.get(chunk);
-        return found == null || whole && !found.whole ? null : found.changes;
+    private @Nullable List<RecordedChange> cached(Chunk chunk, @Nullable KeyRange keys) {
+        List<RecordedChange> changes = cached.get(chunk);
+        return changes == null
+                        || keys != null
+                                && changes.stream().anyMatch(each -> each.isIncompleteIn(keys))
+                ? null
+                : changes;
     }
 
-    private boolean isAbsent(Chunk chunk, boolean whole) {
-        return chunk.changes == null && cached(chunk, whole) == null && !loading.containsKey(chunk);
+    /** Only a lone reader reads ahead. Several would push each other's chunks out of the cache. */
+    private List<Load> withReadAhead(List<Chunk> chunks, int first) {
+        boolean ahead = loading.isEmpty() && first > 0 && cached.containsKey(chunks.get(first - 1));
+        int end = first + 1;
+        for (long size = chunks.get(first).heapBytes;
+                ahead && end < chunks.size() && isAbsent(chunks.get(end));
+                end++) {
+            size += chunks.get(end).heapBytes;
+            if (size > maxBytes / 2) {
+                break;
+            }
+        }
+        return chunks.subList(first, end).stream()
+                .map(chunk -> new Load(chunk, null))
+                .toList();
     }
 
-    private void load(List<Chunk> chunks, boolean whole) {
+    private boolean isAbsent(Chunk chunk) {
+        return chunk.changes == null && !cached.containsKey(chunk);
+    }
+
+    private void start(List<Load> loads, @Nullable KeyRange keys) {
         Signal loaded = new Signal();
-        chunks.forEach(chunk -> loading.put(chunk, loaded));
+        loads.forEach(load -> loading.put(load, loaded));
         reads.submit(
                 false,
                 (sequential, scattered) -> {
-                    Map<Chunk, Loaded> read = new LinkedHashMap<>();
-                    for (Chunk chunk : chunks) {
-                        List<RecordedChange> changes = chunk.read(sequential);
-                        for (int i = 0; whole && i < changes.size(); i++) {
-                            changes.set(i, changes.get(i).completed(scattered));
+                    Map<Chunk, List<RecordedChange>> read = new LinkedHashMap<>();
+                    for (Load load : loads) {
+                        List<RecordedChange> changes = load.chunk.read(sequential);
+                        for (int i = 0; i < changes.size(); i++) {
+                            if (changes.get(i).isIncompleteIn(keys)) {
+                                changes.set(i, changes.get(i).completed(scattered));
+                            }
                         }
-                        read.put(
-                                chunk,
-                                new Loaded(
-                                        changes,
-                                        changes.stream()
-                                                .allMatch(each -> each.absentBytes() == 0)));
+                        read.put(load.chunk, changes);
                     }
                     return read;
                 },
                 read -> {
-                    chunks.forEach(loading::remove);
+                    loads.forEach(loading::remove);
                     read.orElse(Map.of()).forEach(this::keep);
                     loaded.fire();
                 });
     }
 
-    private void keep(Chunk chunk, Loaded changes) {
-        bytes += cached.remove(chunk) == null ? chunk.heapBytes : 0;
+    /** Adds a chunk. If the cache has it already, the old values of other readers stay. */
+    private void keep(Chunk chunk, List<RecordedChange> changes) {
+        List<RecordedChange> earlier = cached.remove(chunk);
+        for (int i = 0; earlier != null && i < earlier.size(); i++) {
+            if (changes.get(i).absentBytes() > 0) {
+                changes.set(i, earlier.get(i));
+            }
+        }
+        bytes += earlier == null ? chunk.heapBytes : 0;
         for (Iterator<Chunk> oldest = cached.keySet().iterator();
                 bytes > maxBytes && oldest.hasNext();
                 oldest.remove()) {

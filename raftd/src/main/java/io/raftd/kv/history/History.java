@@ -278,11 +278,11 @@ public final class History {
                         after,
                         0)
                 .measured();
-        log.add(change);
+        boolean beginsChunk = log.add(change);
         if (ledger != null) {
             ledger.add(change);
         }
-        if (log.writer.isFailing() || storedBytes() > log.writer.allowance()) {
+        if (log.writer.isFailing() || beginsChunk && storedBytes() > log.writer.allowance()) {
             fitToDisk();
         }
     }
@@ -419,7 +419,7 @@ public final class History {
                 && !log.chunks().isEmpty()
                 && log.chunks().get(0).lastRevision < needed) {
             droppedFor = needed;
-            drop(log.firstNeededBy(needed));
+            drop(log.firstNeededBy(log.chunkOf(needed)));
         }
     }
 
@@ -446,7 +446,7 @@ public final class History {
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
         int excess = (int) Math.min(
-                Math.max(undescribed, log.chunkAt(log.end() - log.writer.allowance())),
+                Math.max(undescribed, log.firstAllowed()),
                 log.chunkOf(ledger == null ? copiedFrom : Math.min(oldest, copiedFrom)));
         long heap = Math.max(log.space.bufferBytes(), spareBytes.getAsLong() / 2);
         if (log.writer.isFailing() && log.writer.unwrittenBytes() > heap) {

@@ -1,5 +1,6 @@
 package io.raftd.kv.history;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.tree.Cell;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ public record RecordedChange(
         return next.index == 0
                 ? revision + 1 == next.revision
                 : revision == next.revision && index + 1 == next.index;
+    }
+
+    /** Returns whether this change is in a range, if there is one, and lacks its old value. */
+    boolean isIncompleteIn(@Nullable KeyRange keys) {
+        return keys != null && absentBytes > 0 && keys.contains(key);
     }
 
     /** Returns this change with its old value, which it may have to read from the previous one. */

@@ -1,6 +1,7 @@
 package io.raftd.kv.mvcc;
 
 import io.raftd.accounts.Accounts;
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.node.port.StateMachine;
@@ -69,6 +70,11 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.history().bytesFrom(revision);
     }
 
+    /** Returns whether reading the changes from a revision on takes the files. */
+    public boolean isCold(long revision) {
+        return keys.history().isCold(revision);
+    }
+
     public Accounts accounts() {
         return keys.accounts();
     }
@@ -111,18 +117,15 @@ public final class StoreReader implements StateMachine.Answer {
      *
      * @param from at least {@link #oldestRetained}
      * @param skip how many changes of that revision to leave out
+     * @param withPrevious the keys whose previous items are wanted, or null for none. Each such
+     *     item may take a read of its own.
      */
-    public ChangeCursor changes(long from, long skip) {
-        return changes(from, skip, true);
-    }
-
-    /** Does the same, but without the previous items unless they are wanted, which is cheaper. */
-    public ChangeCursor changes(long from, long skip, boolean previous) {
+    public ChangeCursor changes(long from, long skip, @Nullable KeyRange withPrevious) {
         if (from < oldestRetained()) {
             throw new IllegalArgumentException(
                     "revision " + from + " is older than the oldest, " + oldestRetained());
         }
-        return new ChangeCursor(keys.history(), keys.base(), from, skip, revision(), previous);
+        return new ChangeCursor(keys.history(), keys.base(), from, skip, revision(), withPrevious);
     }
 
     /**

@@ -52,8 +52,16 @@ public interface HistoryFiles {
         public static final Extent NONE = new Extent(0, 0, 0, true);
     }
 
-    /** Returns how many bytes the history may take. */
+    /** Returns how many bytes of changes the history may offer. */
     long allowance() throws IOException;
+
+    /**
+     * Returns the most that the files take, with the older changes that only lend their values.
+     * Those come out of the {@link DiskPlan#reserve}, which is over twice as large.
+     */
+    static long withLenders(long allowance) {
+        return allowance + allowance / 2;
+    }
 
     Input open();
 

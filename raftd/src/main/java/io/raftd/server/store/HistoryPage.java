@@ -79,7 +79,7 @@ public final class HistoryPage extends PageAnswer {
         } else if (revision < now.oldestRevision()) {
             return compacted(now.oldestRevision());
         }
-        ChangeCursor cursor = now.changes(revision, index, read.getPrevious());
+        ChangeCursor cursor = now.changes(revision, index, read.getPrevious() ? keys : null);
         while (cursor.advance(quota) && cursor.revision() <= newest) {
             revision = cursor.revision();
             index = cursor.index();

@@ -383,7 +383,9 @@ public final class HistoryDirectory implements HistoryFiles {
         }
         Received sofar = received;
         long total = back + bytes.length;
-        if (sofar == null || sofar.index != index || total > Math.min(TAIL_BYTES, allowance())) {
+        if (sofar == null
+                || sofar.index != index
+                || total > Math.min(TAIL_BYTES, HistoryFiles.withLenders(allowance()))) {
             return false;
         }
         store(sofar.end - total, ByteBuffer.wrap(bytes));
