@@ -474,11 +474,11 @@ public final class SegmentedLog {
     }
 
     /**
-     * Writes the ballast unless it is there, and returns false if it does not fit. A write that
-     * finds the disk full deletes it.
+     * Writes the ballast if the zeros run short, unless it is there. Returns false if it does not
+     * fit. A write that finds the disk full deletes it.
      */
     private boolean keepBallast() {
-        if (!disk.reservesRoom()) {
+        if (!disk.reservesRoom() || reserved() >= ahead / 2) {
             return true;
         }
         String file = DirectoryLayout.BALLAST;
@@ -488,6 +488,7 @@ public final class SegmentedLog {
         }
         boolean fits = disk.tryCreate(file) && disk.tryZero(file, 0, ahead / 2);
         if (fits) {
+            disk.fsync(file);
             disk.release(file);
         } else {
             disk.delete(file);
