@@ -67,7 +67,7 @@ class SmallDiskIT {
     void ownFilesGiveWayWhenAnotherProgramFillsTheDisk(boolean history, String files)
             throws Exception {
         start(1, 1, 1500, history);
-        overwrite(10, LARGE, history ? 150 : 330);
+        overwrite(10, LARGE, history ? 240 : 330);
         // The archive gets its files only after a snapshot, which runs in the background.
         await().atMost(ProcessCluster.BOUND).until(() -> size(files) > 150 * MIB);
 
