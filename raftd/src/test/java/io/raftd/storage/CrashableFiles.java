@@ -40,7 +40,7 @@ public final class CrashableFiles implements DataFiles {
     private long capacity = Long.MAX_VALUE;
     private boolean reserves = true;
     private int operations;
-    private long readBytes;
+    private long reads;
     private Watch watch = (operation, file) -> {};
 
     /**
@@ -389,14 +389,14 @@ public final class CrashableFiles implements DataFiles {
         return content(file).now.length;
     }
 
-    /** Returns how many bytes all reads have asked for. */
-    public long readBytes() {
-        return readBytes;
+    /** Returns how many reads there have been. */
+    public long reads() {
+        return reads;
     }
 
     @Override
     public int read(String file, long position, ByteBuffer into) throws IOException {
-        readBytes += into.remaining();
+        reads++;
         byte[] b = content(file).now;
         int n = (int) Math.max(0, Math.min(into.remaining(), b.length - position));
         into.put(b, n == 0 ? 0 : (int) position, n);

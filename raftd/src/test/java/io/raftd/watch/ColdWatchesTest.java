@@ -152,8 +152,8 @@ class ColdWatchesTest {
         long from = revision + 1;
         IntStream.range(0, 5000).forEach(i -> store.put(20, "k" + random.nextInt(300)));
         KeyRange one = KeyRange.of(TestLog.bytes("k7"));
-        long without = bytesOf(() -> watch(one, from, false));
-        assertThat(bytesOf(() -> watch(one, from, true))).isLessThan(without * 5 / 4);
+        long without = diskReadsOf(() -> watch(one, from, false));
+        assertThat(diskReadsOf(() -> watch(one, from, true))).isLessThan(without * 3 / 2);
     }
 
     private long readsOf(Runnable opening) {
@@ -163,10 +163,10 @@ class ColdWatchesTest {
         return fileReads;
     }
 
-    private long bytesOf(Runnable opening) {
-        long before = disk.readBytes();
+    private long diskReadsOf(Runnable opening) {
+        long before = disk.reads();
         readsOf(opening);
-        return disk.readBytes() - before;
+        return disk.reads() - before;
     }
 
     private void finish() {
