@@ -8,6 +8,7 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.history.History;
 import io.raftd.kv.mvcc.KeyView;
+import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
 import java.util.List;
@@ -204,23 +205,67 @@ class BorrowedValuesTest extends HistoryModel {
 
     /** Few changes borrow here, so the new format saves hardly any room. */
     @ParameterizedTest
-    @ValueSource(ints = {1_500_000, 2_000_000})
-    void diskThatGetsTightKeepsAsManyRevisionsAsAtLevelFour(int freeBytes) {
-        assertThat(new BorrowedValuesTest().revisionsKept(5, freeBytes))
-                .isBetween(new BorrowedValuesTest().revisionsKept(4, freeBytes), 499L);
+    @ValueSource(ints = {50_000, 150_000, 300_000, 600_000, 1_000_000, 2_000_000, 3_000_000})
+    void diskThatGetsTightKeepsAsManyRevisionsAsAtLevelFour(int room) {
+        assertThat(new BorrowedValuesTest().revisionsKept(5, room))
+                .isBetween(new BorrowedValuesTest().revisionsKept(4, room), 499L);
     }
 
-    private long revisionsKept(int featureLevel, int freeBytes) {
+    private long revisionsKept(int featureLevel, int room) {
         level = featureLevel;
         start(true);
         IntStream.range(0, 500).forEach(i -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000));
-        node.finishJobs();
-        node.disk.limit(node.disk.used() + freeBytes);
-        for (int i = 0; i < 2; i++) {
+        shrinkDiskTo(room);
+        assertThat(node.disk.used())
+                .isLessThan(HistoryFiles.withLenders(history().limit()) + 2 * FiledStore.FILE);
+        return revision + 1 - verify(node);
+    }
+
+    /** Lets another program take the space that the node frees, until {@code room} is left. */
+    private void shrinkDiskTo(long room) {
+        for (int i = 0; i < 8; i++) {
+            node.finishJobs();
+            node.disk.limit(Math.max(room, node.disk.used()));
             node.store.checkFiles();
+        }
+        node.finishJobs();
+    }
+
+    @Test
+    void lendersStayOnADiskThatIsAlwaysTight() throws IOException {
+        start(true);
+        node.disk.limit(4_000_000);
+        overwrite(70, 30, 500);
+        shrinkDiskTo(4_000_000);
+        long oldest = verify(node);
+        byte[] snapshot = node.snapshot();
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isBetween(100L, oldest);
+    }
+
+    @Test
+    void displacedLendersLeaveTheHeapWithTheirBorrowers() {
+        start(true);
+        overwrite(400, 3, 500);
+        shrinkDiskTo(400_000);
+        assertThat(history().heapBytes()).isGreaterThan(150_000);
+        for (int i = 0; i < 30; i++) {
+            assertThat(history().bytesFrom(verify(node)))
+                    .isGreaterThanOrEqualTo(history().limit());
+            overwrite(5, 1, 500);
             node.finishJobs();
         }
-        return revision + 1 - node.store.reader().oldestRetained();
+        assertThat(history().heapBytes()).isLessThan(10_000);
+        assertThat(node.warnings).isEmpty();
+    }
+
+    @Test
+    void startWithoutTheDisplacedLendersOffersTheLaterChanges() throws IOException {
+        start(true);
+        overwrite(400, 3, 500);
+        shrinkDiskTo(400_000);
+        overwrite(20, 1, 500);
+        byte[] snapshot = node.snapshot();
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isLessThan(revision - 15);
     }
 
     @Test
@@ -235,6 +280,7 @@ class BorrowedValuesTest extends HistoryModel {
             node.finishJobs();
         }
         assertThat(node.disk.used()).as("less than one round of writes").isLessThan(400 * 500);
+        assertThat(history().heapBytes()).isLessThan(64 << 10);
         assertThat(verify(node)).isBetween(revision - 200, revision - 15);
         for (int i = 0; i < 10; i++) {
             overwrite(400, 1, 500);

@@ -40,8 +40,9 @@ final class ChangeLog {
         this.space = space;
         this.end = end;
         chunks = new ArrayList<>(written);
-        writer = new ChunkWriter(space, end, this::evict);
-        reads = new ReadQueue(space.files(), this::inHeap, this::failed);
+        DisplacedLenders lenders = new DisplacedLenders(space);
+        writer = new ChunkWriter(space, lenders, end, this::evict);
+        reads = new ReadQueue(lenders::open, this::inHeap, this::failed);
         cache = new ChunkCache(reads, space.bufferBytes());
         loseBefore(start());
     }
@@ -65,7 +66,9 @@ final class ChangeLog {
 
     /** Returns the heap that this log takes beyond its buffers. */
     long heapBytes() {
-        return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
+        return (long) Chunk.BYTES * chunks.size()
+                + writer.displacedBytes()
+                + Math.max(0, recentBytes - space.bufferBytes());
     }
 
     /** Returns whether the next change may borrow its old value from the change at a position. */
@@ -75,12 +78,28 @@ final class ChangeLog {
                 && !writer.isFailing();
     }
 
-    /** Returns the index of the first chunk that has a place on the disk. */
-    int firstAllowed() {
-        long allowance = writer.allowance();
+    /**
+     * Returns the index of the first chunk that has a place. Lenders that lack one on the disk may
+     * take half of the spare heap.
+     */
+    int firstAllowed(long spareBytes) {
+        long filesFrom = Math.max(diskFrom(), start() + writer.displacedBytes());
+        long heap = spareBytes / 2 + writer.displacedBytes() / 2;
         return Math.max(
-                firstNeededBy(chunkAt(end - allowance)),
-                chunkAt(end - HistoryFiles.withLenders(allowance)));
+                firstNeededBy(chunkAt(end - writer.allowance())), chunkAt(filesFrom - heap));
+    }
+
+    /** Returns the first position that has a place on the disk. */
+    private long diskFrom() {
+        return end - HistoryFiles.withLenders(writer.allowance());
+    }
+
+    /** Moves the chunks without a place on the disk to the heap. */
+    void displaceLenders() {
+        int first = chunkAt(diskFrom());
+        if (first > 0) {
+            writer.displace(start(), chunks.get(first).start);
+        }
     }
 
     /** Returns the index of the first chunk that the chunks from {@code first} on need. */

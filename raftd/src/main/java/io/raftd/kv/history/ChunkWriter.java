@@ -17,13 +17,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkWriter {
     private final HistorySpace space;
+    private final DisplacedLenders lenders;
     private final Runnable progress;
     private final ArrayDeque<Chunk> unwritten = new ArrayDeque<>();
     private Worker worker = Worker.INLINE;
     private long unwrittenBytes;
     private long written;
-    private long deleted;
+
+    /** Nobody needs the bytes before this position. */
     private long obsolete;
+
+    /** The files give up the bytes before this position, which is at least {@link #obsolete}. */
+    private long displaced;
+
+    private long deleted;
     private long allowance = DiskPlan.MAX_HISTORY_BYTES;
     private boolean busy;
     private boolean failing;
@@ -35,8 +42,9 @@ final class ChunkWriter {
     private record Outcome(long allowance, @Nullable IOException failure) {}
 
     /** Continues files that end at a position. {@code progress} runs after each job. */
-    ChunkWriter(HistorySpace space, long end, Runnable progress) {
+    ChunkWriter(HistorySpace space, DisplacedLenders lenders, long end, Runnable progress) {
         this.space = space;
+        this.lenders = lenders;
         this.progress = progress;
         written = end;
     }
@@ -70,9 +78,19 @@ final class ChunkWriter {
     }
 
     void deleteBefore(long position) {
-        obsolete = position;
-        skipTo(position);
+        displace(position, position);
+    }
+
+    /** Deletes the bytes before {@code start}, and moves those up to {@code end} to the heap. */
+    void displace(long start, long end) {
+        obsolete = start;
+        skipTo(start);
+        displaced = Math.max(displaced, Math.min(end, written));
         proceed();
+    }
+
+    long displacedBytes() {
+        return displaced - obsolete;
     }
 
     private void skipTo(long position) {
@@ -83,7 +101,7 @@ final class ChunkWriter {
     }
 
     private void proceed() {
-        if (!failing && (deleted < obsolete || !unwritten.isEmpty())) {
+        if (!failing && (deleted < displaced || !unwritten.isEmpty())) {
             check();
         }
     }
@@ -96,10 +114,11 @@ final class ChunkWriter {
         busy = true;
         List<List<RecordedChange>> batch =
                 unwritten.stream().map(chunk -> requireNonNull(chunk.changes)).toList();
-        long start = obsolete;
+        long needed = obsolete;
+        long start = displaced;
         long end = unwritten.isEmpty() ? written : unwritten.getLast().end;
         worker.run(
-                () -> store(start, batch),
+                () -> store(needed, start, batch),
                 outcome -> {
                     if (outcome.failure == null) {
                         deleted = start;
@@ -127,9 +146,11 @@ final class ChunkWriter {
         }
     }
 
-    private Outcome store(long start, List<List<RecordedChange>> batch) throws IOException {
+    private Outcome store(long needed, long start, List<List<RecordedChange>> batch)
+            throws IOException {
         IOException failure = null;
         try {
+            lenders.keep(needed, start);
             space.files().deleteBefore(start);
             for (List<RecordedChange> changes : batch) {
                 store(changes);
@@ -151,10 +172,13 @@ final class ChunkWriter {
 
     /** Starts no more jobs, and runs {@code then} once the last one has ended. */
     void close(Runnable then) {
-        closed = then;
+        closed = () -> {
+            lenders.clear();
+            then.run();
+        };
         skipTo(Long.MAX_VALUE);
         if (!busy) {
-            then.run();
+            closed.run();
         }
     }
 }

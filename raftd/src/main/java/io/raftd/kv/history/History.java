@@ -93,7 +93,7 @@ public final class History {
         log.reads.runOn(reads);
     }
 
-    /** Sets how much heap the tombstones may take, and the changes that cannot be written. */
+    /** Sets how much heap the tombstones may take, and the changes that the disk cannot. */
     public void limitHeap(LongSupplier spare) {
         spareBytes = spare;
     }
@@ -445,8 +445,9 @@ public final class History {
      */
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
+        int allowed = log.firstAllowed(spareBytes());
         int excess = (int) Math.min(
-                Math.max(undescribed, log.firstAllowed()),
+                Math.max(undescribed, allowed),
                 log.chunkOf(ledger == null ? copiedFrom : Math.min(oldest, copiedFrom)));
         long heap = Math.max(log.space.bufferBytes(), spareBytes.getAsLong() / 2);
         if (log.writer.isFailing() && log.writer.unwrittenBytes() > heap) {
@@ -459,6 +460,9 @@ public final class History {
                 evicted = log.chunks().get(excess - 1);
             }
             drop(excess);
+        }
+        if (excess >= allowed) {
+            log.displaceLenders();
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * so its reader usually gets a turn before the next one takes memory.
  */
 final class ReadQueue {
-    private final HistoryFiles files;
+    private final Supplier<HistoryFiles.Input> files;
     private final Supplier<List<RecordedChange>> inHeap;
     private final Consumer<IOException> failures;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
@@ -28,7 +28,7 @@ final class ReadQueue {
     }
 
     ReadQueue(
-            HistoryFiles files,
+            Supplier<HistoryFiles.Input> files,
             Supplier<List<RecordedChange>> inHeap,
             Consumer<IOException> failures) {
         this.files = files;
@@ -60,7 +60,7 @@ final class ReadQueue {
         List<RecordedChange> newest = inHeap.get();
         worker.run(
                 () -> {
-                    try (HistoryFiles.Input input = files.open()) {
+                    try (HistoryFiles.Input input = files.get()) {
                         return Optional.of(read.run(
                                 new ChangeReader(input, newest, ChangeReader.SEQUENTIAL),
                                 new ChangeReader(input, newest, ChangeReader.SCATTERED)));

@@ -6,8 +6,9 @@
  *     +- Ledger        sizes and hashes, which are replicated below feature level 4
  *     +- Tombstones    the deleted keys
  *     +- ChangeLog     the changes, in Chunks; the newest ones are in the heap
- *          +- ChunkWriter    writes them to the files
- *          +- ChunkCache     reads them back
+ *          +- ChunkWriter       writes them to the files
+ *          +- ChunkCache        reads them back
+ *          +- DisplacedLenders  holds old values that a full disk has pushed out
  *
  *   ChangeCursor   walks the changes in order
  *   OldValues      finds what keys were at a revision, with a ChainSearch

@@ -13,7 +13,10 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
     public static final DiskPlan UNMEASURED =
             new DiskPlan(Long.MAX_VALUE / 4, new Usage(0, 0, 0, 0, 0, 0), 0);
 
-    /** The most that a history takes on any disk, because a start may have to read all of it. */
+    /**
+     * The largest share of a history on any disk, because a start may have to read all of it. The
+     * {@link HistoryFiles#withLenders lenders} come on top.
+     */
     public static final long MAX_HISTORY_BYTES = 8L << 30;
 
     /** The history frees its space in files of this size, which is part of its format. */
