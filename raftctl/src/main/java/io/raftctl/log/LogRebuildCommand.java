@@ -1,19 +1,25 @@
 package io.raftctl.log;
 
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.LogMaintenance;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+import io.raftd.client.view.ClusterView;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 
 /**
@@ -34,6 +40,7 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 "At its next start, the node fetches the log from the leader.",
                 "The node takes no part in elections until it has caught up.",
                 "Meanwhile the other voters must form a quorum, so rebuild one node at a time.",
+                "If the readable log lists too few voters, the nodes at the endpoints decide.",
                 "Exit code 6: nothing is damaged, or the other voters are too few for a quorum.",
                 "Exit code 9: the damage is not limited to the log; see 'raftctl member"
                         + " replace'.");
@@ -94,11 +101,28 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
         }
     }
 
+    /** Asks the endpoints whether this cluster has a leader that can supply the node's log. */
+    private boolean worksWithout(UUID cluster, String node) {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view =
+                    ClusterView.of(cluster, probe.statuses(timeout), ClusterProbe.MAX_LAG);
+            return cluster.equals(view.clusterId())
+                    && view.leader() != null
+                    && !node.equals(view.leader());
+        } catch (Failure e) {
+            if (!globals().format().isJson()) {
+                globals().say("Cannot ask the cluster: " + e.problem());
+            }
+            return false;
+        }
+    }
+
     @Override
     public Integer call() {
         try (LogMaintenance log =
                 LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
-            LogMaintenance.Rebuild plan = log.planRebuild();
+            LogMaintenance.Rebuild plan = log.planRebuild(this::worksWithout);
             RebuildDocument document =
                     new RebuildDocument(plan, dryRun, SuggestedCommands.of(globals()));
             if (!plan.inProgress() && !dryRun) {

@@ -23,7 +23,7 @@ public final class ChangeOptions {
                 .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
         syntax.option("--force")
-                .about("act even if too few voters would be up for a quorum")
+                .about("act even if that loses the quorum, or a new voter weakens it")
                 .flag(on -> force = on);
     }
 

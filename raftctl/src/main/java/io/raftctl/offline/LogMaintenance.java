@@ -16,6 +16,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogMaintenance implements Closeable {
     private final Path directory;
     private final DiskFiles files;
+    private @Nullable LogRebuild planned;
 
     /**
      * An incomplete write that a crash left at the end of a log.
@@ -146,11 +150,12 @@ public final class LogMaintenance implements Closeable {
     /**
      * Plans a rebuild without changing anything.
      *
+     * @param worksWithout whether a cluster has a quorum and a leader without the node
      * @throws DamageException if the damage extends beyond the log and the snapshots
      * @throws DirectoryException if a rebuild is unnecessary or unsafe
      */
-    public Rebuild planRebuild() {
-        LogRebuild found = guarded(() -> LogRebuild.find(files));
+    public Rebuild planRebuild(BiPredicate<UUID, String> worksWithout) {
+        LogRebuild found = guarded(() -> LogRebuild.find(files, worksWithout));
         boolean inProgress = switch (found.verdict()) {
             case TOO_MUCH_LOST -> throw StoppedDirectory.damaged(directory, found.reason());
             case REFUSED ->
@@ -158,6 +163,7 @@ public final class LogMaintenance implements Closeable {
             case UNCHANGED -> true;
             case READY -> false;
         };
+        planned = found;
         Snapshot basis = found.basis();
         return new Rebuild(
                 found.node(),
@@ -170,7 +176,7 @@ public final class LogMaintenance implements Closeable {
     /** Deletes the files that {@link #planRebuild} reports. */
     public void drop() {
         guarded(() -> {
-            LogRebuild.find(files).run(files);
+            Objects.requireNonNull(planned, "no rebuild is planned").run(files);
             return true;
         });
     }

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.offline.SampleLog;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -174,10 +175,11 @@ class RepairAndRebuildTest {
     void rebuildRefusesWithoutAQuorumOfOthers() throws IOException {
         data = SampleLog.stoppedNode(dir.resolve("alone"));
         write(FIRST_RECORD + 200, (byte) 1, (byte) 2, (byte) 3);
-        Result result = run("rebuild", "--yes");
+        Result result = run("rebuild", "--yes", "-e", "127.0.0.1:" + DaemonProcess.freePort());
         assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.err()).contains("next: if the cluster has more voters");
         String ways = "raftctl recover survey --data-dir";
-        assertThat(result.err()).contains("only voter", ways, "raftctl snapshot restore");
+        assertThat(result.err()).contains("only voter", ways, "snapshot restore FILE");
         assertThat(run("repair", "--yes").err()).contains("only voter", ways);
         assertThat(segments()).hasSize(1);
     }

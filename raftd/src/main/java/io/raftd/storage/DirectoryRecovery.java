@@ -18,6 +18,8 @@ import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotScan;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,11 +136,18 @@ final class DirectoryRecovery {
         if (LogReplacement.alone(recovery.configuration(), self) != null) {
             throw new StorageFailure(
                     StorageFailure.Kind.CORRUPT,
-                    DirectoryLayout.LOG + ": " + loss + "; the others cannot elect a leader"
-                            + " without this node",
-                    "restore the newest copy of the log",
-                    "or, to accept the loss, delete the file " + CommitHint.FILE
-                            + " and start the node again");
+                    new Advice(
+                            DirectoryLayout.LOG + ": " + loss + "; the voters that it still lists"
+                                    + " cannot elect a leader without this node",
+                            List.of(
+                                    LogReplacement.REBUILD_IF_GROWN,
+                                    Step.of("or restore the newest copy of the log")
+                                            .otherwise(),
+                                    Step.note(
+                                            "only if it has no more voters, and to accept the loss,"
+                                                    + " delete the file " + CommitHint.FILE
+                                                    + " and start the node again"))),
+                    null);
         }
         identity.change(disk, Identity::withoutLog);
         notes.add(DirectoryLayout.LOG + ": " + loss

@@ -16,6 +16,7 @@ import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.snapshot.SnapshotScan;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import io.raftd.text.Advice;
+import io.raftd.text.Deed;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,14 +33,36 @@ public final class LogReplacement {
             Step.run("recover", "survey", StorageFailure.DATA_DIR),
             Step.note("or, from a backup:").command("snapshot", "restore", "FILE"));
 
+    /** The advice for a log whose lost part may have added voters. */
+    static final Step REBUILD_IF_GROWN = Step.of("if the cluster has more voters, name one:")
+            .command("log", "rebuild", StorageFailure.DATA_DIR, "-e", "HOST:PORT");
+
     private LogReplacement() {}
+
+    /**
+     * Works like {@link #alone} for the last configuration that a damaged log still shows. The
+     * cluster may have grown since, and a recovery would then found a second one.
+     */
+    public static @Nullable Advice seemsAlone(@Nullable Configuration readable, ReplicaId self) {
+        Advice alone = alone(readable, self);
+        return alone == null
+                ? null
+                : new Advice(
+                        alone.problem() + ", unless the damage hides a change of members",
+                        List.of(
+                                REBUILD_IF_GROWN,
+                                Step.deed(Deed.RECOVER, "only if it has no more:")
+                                        .command(RECOVER.get(0).arguments())
+                                        .otherwise(),
+                                RECOVER.get(1)));
+    }
 
     /**
      * Returns null if the voters other than {@code self} form a quorum, and the problem otherwise.
      * A replica does not vote while it rebuilds its log, so the other voters must be able to elect
      * a leader on their own.
      */
-    public static @Nullable Advice alone(@Nullable Configuration c, ReplicaId self) {
+    static @Nullable Advice alone(@Nullable Configuration c, ReplicaId self) {
         if (c == null) {
             return null;
         }

@@ -256,6 +256,13 @@ class LogRebuildTest {
         rebuild(damagedMember(2));
     }
 
+    @Test
+    void leaderOverrulesTheVotersThatADamagedLogLists() {
+        assertThat(LogRebuild.find(damagedMember(0), (cluster, node) -> cluster.equals(CLUSTER))
+                        .verdict())
+                .isEqualTo(Verdict.READY);
+    }
+
     /**
      * Returns the damaged directory of a voter. {@code others} is the number of other voters in the
      * cluster.

@@ -18,6 +18,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.CommitHint;
+import io.raftd.storage.offline.LogRebuild;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -139,7 +140,11 @@ class OlderCopyTest {
         assertThat(failure)
                 .hasMessageContaining("lacks the committed entry (4,1)")
                 .hasMessageContaining("restore the newest copy of the log")
+                .hasMessageContaining("next: if the cluster has more voters")
                 .hasMessageContaining("delete the file commit");
+        assertThat(LogRebuild.find(image).verdict()).isEqualTo(LogRebuild.Verdict.REFUSED);
+        assertThat(LogRebuild.find(image, (cluster, node) -> true).verdict())
+                .isEqualTo(LogRebuild.Verdict.READY);
         image.remove(CommitHint.FILE);
         assertThat(open(image).recovered().rebuilding()).isFalse();
     }

@@ -89,7 +89,7 @@ public final class CommitHint {
     }
 
     /** Returns the index that was read from the file at startup, or 0 if the hint was empty. */
-    long index() {
+    public long index() {
         return found.index;
     }
 

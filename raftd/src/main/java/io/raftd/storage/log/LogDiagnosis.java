@@ -73,6 +73,11 @@ public final class LogDiagnosis implements LogVisitor {
         return configuration;
     }
 
+    /** Returns the index of the last readable entry. */
+    public long lastIndex() {
+        return lastIndex;
+    }
+
     /** Returns the highest term of any readable entry. */
     public long highestTerm() {
         return highestTerm;

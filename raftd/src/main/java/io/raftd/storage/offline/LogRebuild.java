@@ -13,8 +13,10 @@ import io.raftd.storage.LogReplacement;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.Defect.Kind;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
+import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.LogDiagnosis;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import io.raftd.text.Advice;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +64,15 @@ public record LogRebuild(
 
     /** Plans a rebuild and changes nothing. Throws StorageFailure if the disk is unreadable. */
     public static LogRebuild find(DataFiles files) {
+        return find(files, (cluster, node) -> false);
+    }
+
+    /**
+     * Plans a rebuild that the cluster may allow, although the readable log lists too few voters.
+     *
+     * @param worksWithout whether a cluster has a quorum and a leader without the node
+     */
+    public static LogRebuild find(DataFiles files, BiPredicate<UUID, String> worksWithout) {
         LogDiagnosis diagnosis = new LogDiagnosis();
         DirectoryInspection found = DirectoryInspection.of(files, diagnosis);
         List<Defect> damage = diagnosis.refusals();
@@ -79,6 +91,15 @@ public record LogRebuild(
         FailStopFiles disk = new FailStopFiles(files);
         List<String> dropped = new ArrayList<>(LogReplacement.segments(disk));
         dropped.addAll(damagedSnapshots);
+        Advice alone = identity == null
+                ? null
+                : LogReplacement.seemsAlone(
+                        diagnosis.configuration(), new ReplicaId(identity.node(), identity.disk()));
+        if (alone != null && damage.isEmpty()) {
+            // With enough voters, the node would rebuild such a log by itself.
+            damage = lostEnd(
+                    disk, Math.max(diagnosis.lastIndex(), basis == null ? 0 : basis.index()));
+        }
         Verdict verdict = Verdict.READY;
         Advice reason = lost(identity, found.hardState(), diagnosis);
         if (reason != null) {
@@ -87,7 +108,7 @@ public record LogRebuild(
             verdict = Verdict.UNCHANGED;
             reason = Advice.of("the log is already being rebuilt; start the node");
         } else {
-            reason = identity == null ? null : refusal(identity, damage, diagnosis);
+            reason = identity == null ? null : refusal(identity, damage, alone, worksWithout);
             verdict = reason == null ? Verdict.READY : Verdict.REFUSED;
         }
         return new LogRebuild(
@@ -131,6 +152,17 @@ public record LogRebuild(
                 history);
     }
 
+    private static List<Defect> lostEnd(FailStopFiles disk, long lastIndex) {
+        long committed = CommitHint.open(disk).index();
+        return committed <= lastIndex
+                ? List.of()
+                : List.of(Defect.damage(
+                        DirectoryLayout.LOG,
+                        0,
+                        "ends with index " + lastIndex + " and lacks the committed entry "
+                                + committed));
+    }
+
     /** Describes damage that a rebuild cannot repair, or returns null if there is none. */
     private static @Nullable Advice lost(
             @Nullable Identity identity, @Nullable HardState hardState, LogDiagnosis diagnosis) {
@@ -152,7 +184,10 @@ public record LogRebuild(
     }
 
     private static @Nullable Advice refusal(
-            Identity identity, List<Defect> damage, LogDiagnosis diagnosis) {
+            Identity identity,
+            List<Defect> damage,
+            @Nullable Advice alone,
+            BiPredicate<UUID, String> worksWithout) {
         ReplicaId self = new ReplicaId(identity.node(), identity.disk());
         if (identity.cluster() == null) {
             return Advice.of("the node belongs to no cluster, and has no log to rebuild");
@@ -168,7 +203,9 @@ public record LogRebuild(
                 return Advice.of(d.toString(), "move this file out of the data directory");
             }
         }
-        return LogReplacement.alone(diagnosis.configuration(), self);
+        return alone == null || worksWithout.test(identity.cluster(), identity.node())
+                ? null
+                : alone;
     }
 
     /**
