@@ -9,6 +9,7 @@ import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public record MemberAdvice(ClusterView view) {
     /** A node that has answered the leader within this time is still running. */
     private static final long RUNNING_MS = 500;
+
+    /** So many voters survive a failure, unless dead ones raise their quorum. */
+    private static final int ENOUGH_VOTERS = 3;
 
     boolean canChange() {
         return view.hasCommittedMembers()
@@ -117,7 +121,7 @@ public record MemberAdvice(ClusterView view) {
 
     public List<Step> link(BrokenLink link) {
         return link.misdirected()
-                ? moved(link.to(), Objects.requireNonNull(link.to().status()).getAddress())
+                ? moved(link.to(), link.to().actualAddress())
                 : List.of(Step.deed(
                         Deed.MEND_LINK,
                         "check the network and the firewalls between them",
@@ -228,7 +232,7 @@ public record MemberAdvice(ClusterView view) {
         if (node.isLearner()) {
             return List.of(start, remove("if its disk is lost:", node).otherwise());
         }
-        return List.of(
+        List<Step> steps = new ArrayList<>(List.of(
                 start,
                 Step.deed(
                                 Deed.START_EMPTY,
@@ -237,7 +241,11 @@ public record MemberAdvice(ClusterView view) {
                                                 .address(),
                                 id)
                         .otherwise(),
-                Step.note("and then:").command("member", "replace", id, id));
+                Step.note("and then:").command("member", "replace", id, id)));
+        if (view.usableVoters().size() >= ENOUGH_VOTERS) {
+            steps.add(remove("if it is gone for good:", node).otherwise());
+        }
+        return steps;
     }
 
     /**
@@ -290,6 +298,12 @@ public record MemberAdvice(ClusterView view) {
     /** Returns the steps that bring a newcomer in, in place of the member that it collides with. */
     public List<Step> join(Newcomer newcomer) {
         String id = newcomer.id();
+        NodeView twin = twinOf(newcomer);
+        if (twin != null) {
+            // No deed, because a program could not tell the two by their id.
+            return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
+                    + twin.actualAddress()));
+        }
         List<Step> wait = byAutopilot(id);
         if (wait != null) {
             return wait;
@@ -337,6 +351,18 @@ public record MemberAdvice(ClusterView view) {
                         sameId && newcomer.address().equals(old.address())
                                 ? List.of()
                                 : newcomer.address()));
+    }
+
+    /** Returns the member that runs elsewhere with its data, under the newcomer's id, or null. */
+    @Nullable
+    NodeView twinOf(Newcomer newcomer) {
+        return view.allCalled(newcomer.id()).stream()
+                .filter(member -> !member.actualAddress().equals(newcomer.address()))
+                .filter(member -> member.isReachable()
+                        ? !member.isDamaged() && !member.isBeyondRepair()
+                        : member.witness() != null || answersLeader(member))
+                .findFirst()
+                .orElse(null);
     }
 
     List<Step> behind(String node) {

@@ -6,6 +6,7 @@ import io.raftd.client.view.Reason;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Status;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -79,13 +80,13 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns the member's new address, or null if the member has not moved. A reachable member
-     * reports its address itself. For an unreachable member, this method uses the address that the
-     * member has announced to its peers.
+     * Returns the member's new address, or null if the member has not moved. A reachable member is
+     * at its {@link NodeView#actualAddress}. For an unreachable member, this method uses the
+     * address that the member has announced to its peers.
      */
     public static @Nullable String newAddress(ClusterView view, NodeView member) {
         if (member.status() != null) {
-            String own = member.status().getAddress();
+            String own = member.actualAddress();
             return Endpoint.areApart(member.address(), own) ? own : null;
         }
         return view.members().stream()
@@ -107,7 +108,19 @@ public final class MemberLookup {
                                 .anyMatch(node -> node.name().equals(member.id())
                                         && node.isReachable()
                                         && (node.membership() != NodeView.Membership.NONE
-                                                || node.address().equals(member.address())));
+                                                || node.address().equals(member.address())
+                                                        && !isNeighbour(view, node)));
+    }
+
+    /**
+     * Returns whether the node has another cluster, which a wiped member cannot have founded alone.
+     */
+    private static boolean isNeighbour(ClusterView view, NodeView node) {
+        Status status = node.status();
+        return status != null
+                && status.getVotersCount() > 1
+                && view.clusterId() != null
+                && !status.getCluster().equals(Uuids.bytes(view.clusterId()));
     }
 
     /** Returns the member's id, with the start of its disk id if another member has that id too. */

@@ -75,7 +75,13 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     private void joiner(TextPage page, Joiner joiner) {
         page.line("");
         page.line(joiner.getNode() + " at " + joiner.getAddress() + " waits to join");
-        page.next(commands.address(joinCommand(joiner)));
+        MemberAdvice advice = new MemberAdvice(view);
+        Newcomer newcomer = Newcomer.of(joiner);
+        if (advice.twinOf(newcomer) == null) {
+            page.next(commands.address(joinCommand(joiner)));
+        } else {
+            advice.join(newcomer).forEach(page::next);
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.cluster.MemberAdvice;
 import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.Endpoint;
 import io.raftd.text.Step;
 
 import java.util.ArrayList;
@@ -28,8 +29,27 @@ final class AddressCheck implements DoctorCheck {
                         .advising(new MemberAdvice(facts.now()).moved(member, address))
                         .with("address", address)
                         .with("configAddress", member.address()));
+            } else if (member.status() != null
+                    && Endpoint.areApart(member.address(), member.status().getAddress())) {
+                findings.add(onlyAdvertised(member, member.status().getAddress()));
             }
         }
         return findings;
+    }
+
+    /** Nothing shows that the advertised address works, so only a person may decide to store it. */
+    private static Finding onlyAdvertised(NodeView member, String address) {
+        String id = member.name();
+        return Finding.of(
+                        FindingCode.MOVED,
+                        id,
+                        id + " advertises " + address + ", but answers at " + member.address(),
+                        Step.run("member", "list"))
+                .advising(List.of(
+                        Step.of("restart " + id + " with --advertise " + member.address()),
+                        Step.note("or, if all nodes reach it there:")
+                                .command("member", "update", id, address)))
+                .with("address", address)
+                .with("configAddress", member.address());
     }
 }

@@ -53,7 +53,7 @@ final class AddressAnnouncement implements Closeable {
         for (NodeView member : view.members()) {
             String own = member.status() == null
                     ? MemberLookup.newAddress(view, member)
-                    : member.status().getAddress();
+                    : member.actualAddress();
             if (member.equals(found)) {
                 places.add(new Place(member, address));
             } else if (own != null) {

@@ -118,11 +118,11 @@ class StatusCommandTest {
                 .endsWith("""
 
     n2 at n2.example:7001 waits to join
-      next: raftctl member replace n2 n2 n2.example:7001
+      next: start it empty with its own --id; n2 runs at %s
 
     n4 at n4.example:7001 waits to join
       next: raftctl member add n4 n4.example:7001
-    """);
+    """.formatted(cluster.node(2).status().getAddress()));
     }
 
     private static Joiner.Builder joiner(String id, String disk) {

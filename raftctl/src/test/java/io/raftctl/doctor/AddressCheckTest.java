@@ -9,14 +9,23 @@ import org.junit.jupiter.api.Test;
 class AddressCheckTest {
     @Test
     void detectsMoveFromMembersOwnStatus() {
-        Finding finding = new FactsFixture()
-                .node("n3", status -> status.setAddress("127.0.0.1:7009"))
-                .finding(FindingCode.MOVED);
+        Finding finding =
+                new FactsFixture().moved("n3", "127.0.0.1:7009").finding(FindingCode.MOVED);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.next()).hasToString("raftctl member update n3 127.0.0.1:7009");
         assertThat(finding.evidence())
                 .containsEntry("address", "127.0.0.1:7009")
                 .containsEntry("configAddress", "127.0.0.1:7003");
+    }
+
+    @Test
+    void memberThatAnswersAtItsStoredAddressStaysThere() {
+        Finding finding = new FactsFixture()
+                .node("n3", status -> status.setAddress("127.0.0.1:7009"))
+                .finding(FindingCode.MOVED);
+        assertThat(finding.next()).hasToString("raftctl member list");
+        assertThat(finding.steps().get(0))
+                .hasToString("restart n3 with --advertise 127.0.0.1:7003");
     }
 
     private static void reportMovedPeer(Status.Builder status, String node, String address) {
@@ -58,10 +67,10 @@ class AddressCheckTest {
     @Test
     void suggestsUpdateWhenMovesPreventElection() {
         FactsFixture fixture = new FactsFixture()
-                .all(status -> status.clearLeader()
-                        .clearPeers()
-                        .setRole("precandidate")
-                        .setAddress(status.getAddress().replace("700", "800")));
+                .all(status -> status.clearLeader().clearPeers().setRole("precandidate"))
+                .moved("n1", "127.0.0.1:8001")
+                .moved("n2", "127.0.0.1:8002")
+                .moved("n3", "127.0.0.1:8003");
         assertThat(fixture.finding(FindingCode.NO_LEADER).next())
                 .hasToString("raftctl member update n1 127.0.0.1:8001");
     }

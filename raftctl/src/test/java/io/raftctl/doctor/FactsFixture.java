@@ -157,6 +157,12 @@ final class FactsFixture {
         return peer(0, id, change).peer(1, id, change);
     }
 
+    /** Lets the node answer at another address than its stored one, and advertise that. */
+    FactsFixture moved(String id, String address) {
+        node(id, status -> status.setAddress(address));
+        return nonMember(id, requireNonNull(requireNonNull(polls.get(1).get(id)).status()));
+    }
+
     /** Makes the node unreachable in both polls. */
     FactsFixture silent(String id) {
         String address = member(id).getAddress();

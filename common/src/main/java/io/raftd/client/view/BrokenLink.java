@@ -29,14 +29,14 @@ public record BrokenLink(NodeView from, NodeView to, String cause, boolean misdi
                         from,
                         to,
                         link.getCause(),
-                        Endpoint.areApart(link.getAddress(), other.getAddress()));
+                        Endpoint.areApart(link.getAddress(), to.actualAddress()));
             }
         }
         String cause = own.getBrokenLinksCount() > 0 ? null : causeByName(own, other.getNode());
         return cause == null
                 ? null
                 : new BrokenLink(
-                        from, to, cause, Endpoint.areApart(to.address(), other.getAddress()));
+                        from, to, cause, Endpoint.areApart(to.address(), to.actualAddress()));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.names.NodeRole;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
@@ -250,8 +251,22 @@ final class ClusterViewBuilder {
                     transfer(member, status),
                     status == null || sighting == null ? null : sighting.clockOffsetMs(),
                     sighting == null ? Contact.FAILED : sighting.contact(),
-                    witness(member)));
+                    witness(member),
+                    status != null && sighting != null && isInPlace(member, status, sighting)));
         }
+    }
+
+    /**
+     * Returns whether a member answers at its stored address. If this machine has reached it in a
+     * third way, the links of its peers decide.
+     */
+    private boolean isInPlace(MemberInfo member, Status status, Sighting answer) {
+        Sighting there = sightingAt(member);
+        if (there != null && there.contact().relay() == null) {
+            return there.status() != null && there.status().getDisk().equals(member.getDisk());
+        }
+        return Endpoint.areApart(answer.address(), status.getAddress())
+                && own.stream().anyMatch(peer -> !peer.equals(status) && isConnected(peer, member));
     }
 
     /**

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress the replication progress, or null if no leader answered
  * @param transfer the snapshot transfer to the node, or null if none is in progress
  * @param witness a member that is connected to the node although this machine is not, or null
+ * @param inPlace whether the node is known to answer at {@code address}, whatever it advertises
  */
 public record NodeView(
         @Nullable String id,
@@ -29,8 +30,37 @@ public record NodeView(
         @Nullable Transfer transfer,
         @Nullable Long clockOffsetMs,
         Contact contact,
-        @Nullable String witness) {
+        @Nullable String witness,
+        boolean inPlace) {
     private static final int SHOWN_DISK = 8;
+
+    /** Creates a view that takes the node's word for its address. */
+    public NodeView(
+            @Nullable String id,
+            String address,
+            @Nullable String diskId,
+            Membership membership,
+            @Nullable Status status,
+            @Nullable String error,
+            @Nullable Progress progress,
+            @Nullable Transfer transfer,
+            @Nullable Long clockOffsetMs,
+            Contact contact,
+            @Nullable String witness) {
+        this(
+                id,
+                address,
+                diskId,
+                membership,
+                status,
+                error,
+                progress,
+                transfer,
+                clockOffsetMs,
+                contact,
+                witness,
+                false);
+    }
 
     /** Creates a view without details of the contact. */
     public NodeView(
@@ -88,6 +118,11 @@ public record NodeView(
             long doneBytes,
             long totalBytes,
             @Nullable Long etaMs) {}
+
+    /** Returns the stored address, unless the node does not answer there and advertises another. */
+    public String actualAddress() {
+        return inPlace || status == null ? address : status.getAddress();
+    }
 
     public boolean isReachable() {
         return status != null;
