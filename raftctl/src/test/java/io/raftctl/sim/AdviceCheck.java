@@ -122,6 +122,9 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
     private boolean perform(Deed deed, List<SimNode> nodes) {
         boolean done = false;
         for (SimNode node : nodes) {
+            if (truth.troubles().isScrapped(node)) {
+                continue;
+            }
             truth.world().timeline().add(node.id(), "deed: " + deed);
             switch (deed) {
                 case START -> start(node);
@@ -176,9 +179,16 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         node.files().setFree(SimFiles.AMPLE_SPACE);
         if (node.damage().isDamaged()
                 && raftctl.run("wait", "leader", "--timeout", "3s").exit() == 0) {
-            node.damage().dropLog(requireNonNull(node.lastStatus()).self(), random);
+            rebuildLog(node);
         }
         node.startIfDown();
+    }
+
+    private void rebuildLog(SimNode node) {
+        Workstation.Result result = raftctl.runOn(node, "log", "rebuild");
+        if (result.exit() == 0 && result.json().get("changed").getAsBoolean()) {
+            node.damage().droppedLog(requireNonNull(node.lastStatus()).self());
+        }
     }
 
     private void pause(long time) {

@@ -16,6 +16,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Breaks the machines and links of a simulated cluster. Each trouble lasts until it is mended. */
 final class Troubles {
@@ -53,6 +54,7 @@ final class Troubles {
     private final SeededRandom random;
     private final List<BadLink> links = new ArrayList<>();
     private final Set<SimNode> destroyed = new HashSet<>();
+    private final Set<SimNode> scrapped = new HashSet<>();
     private final Set<Kind> seen = EnumSet.noneOf(Kind.class);
     private long changedAt = -GRACE;
     private long actedAt = -GRACE;
@@ -160,13 +162,38 @@ final class Troubles {
     private void isolate(SimNode node) {
         int directions = 1 + random.below(3);
         for (SimNode other : world.nodes()) {
-            if (other != node && (directions & 1) != 0) {
-                cut(node, other);
-            }
-            if (other != node && (directions & 2) != 0) {
-                cut(other, node);
+            if (other != node) {
+                obstruct(node, other, directions);
             }
         }
+    }
+
+    /** Cuts the link to the other machine (1), the one from it (2), or both (3). */
+    void obstruct(SimNode node, SimNode other, int directions) {
+        if ((directions & 1) != 0) {
+            cut(node, other);
+        }
+        if ((directions & 2) != 0) {
+            cut(other, node);
+        }
+    }
+
+    /** Destroys a machine for good, so that no node starts under its id again. */
+    void scrap(SimNode node) {
+        strike(Kind.DESTRUCTION, node);
+        scrapped.add(node);
+    }
+
+    boolean isScrapped(SimNode node) {
+        return scrapped.contains(node);
+    }
+
+    List<String> newAddresses(int count) {
+        return new ArrayList<>(Stream.generate(this::newAddress).limit(count).toList());
+    }
+
+    private String newAddress() {
+        return "127.0.0.1:" + nextPort++;
     }
 
     private void slowLinksTo(SimNode node) {
@@ -193,7 +220,7 @@ final class Troubles {
     /** No node starts before all have moved, because it would not be told the new addresses. */
     void moveAway(List<SimNode> nodes) {
         List<SimNode> ran = nodes.stream().filter(SimNode::isUp).toList();
-        nodes.forEach(node -> node.move("127.0.0.1:" + nextPort++));
+        nodes.forEach(node -> node.move(newAddress()));
         ran.forEach(SimNode::startIfDown);
     }
 

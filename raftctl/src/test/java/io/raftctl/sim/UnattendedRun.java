@@ -85,7 +85,7 @@ final class UnattendedRun {
 
     private void strike() {
         List<SimNode> victims = victims(1 + random.below(Math.min(2, (voters - 1) / 2)));
-        if (voters == founders && random.withProbability(0.1) && isAnySeedAMember()) {
+        if (voters == founders && random.withProbability(0.1) && isAnySeedAMember(List.of())) {
             troubles.startEmpty(world.nodes().get(voters++));
         } else if (random.withProbability(0.15)) {
             moveAll();
@@ -94,7 +94,9 @@ final class UnattendedRun {
                 // A node that has lost its data and its address has only the seeds to go by.
                 boolean moves = random.withProbability(0.3);
                 if (!moves || world.updatesSeeds() && random.withProbability(0.5)) {
-                    troubles.strike(random.pick(LOSSES), node);
+                    Troubles.Kind loss = random.pick(LOSSES);
+                    boolean stranded = loss == Troubles.Kind.WIPE && !isAnySeedAMember(victims);
+                    troubles.strike(stranded ? Troubles.Kind.DAMAGE : loss, node);
                 }
                 if (moves) {
                     troubles.moveAway(List.of(node));
@@ -105,9 +107,10 @@ final class UnattendedRun {
         }
     }
 
-    /** Otherwise a new node cannot find the cluster, and no member knows of the new node. */
-    private boolean isAnySeedAMember() {
+    /** Otherwise an empty node cannot tell its cluster from a neighbour, and needs an operator. */
+    private boolean isAnySeedAMember(List<SimNode> except) {
         return world.nodes().subList(0, voters).stream()
+                .filter(node -> !except.contains(node))
                 .map(SimNode::address)
                 .anyMatch(world.seeds()::contains);
     }

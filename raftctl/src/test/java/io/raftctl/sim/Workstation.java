@@ -18,9 +18,12 @@ import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.Serial;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,9 +38,13 @@ final class Workstation extends Machine {
     /** The operator ends a command after this time. A join can go on for ever on a slow link. */
     static final long PATIENCE = 90 * SimPlan.SECOND;
 
+    /** Stands for a data directory, whose real path differs from run to run. */
+    private static final String DIRECTORY = "DIR";
+
     private final Simulator world;
     private final Function<String, Process> restarter;
     private final CommandRunner runner = new CommandRunner(Raftctl::new, this);
+    private final List<String> moreEndpoints = new ArrayList<>();
     private long killAt = Long.MAX_VALUE;
 
     /** What a command printed as JSON: its result, or else its error. */
@@ -98,7 +105,27 @@ final class Workstation extends Machine {
         return run(words, PATIENCE);
     }
 
+    void addEndpoint(String address) {
+        moreEndpoints.add(address);
+    }
+
+    /** Runs a verb on the data directory of a stopped node. */
+    Result runOn(SimNode node, String group, String verb) {
+        try (ExportedDirectory directory = new ExportedDirectory(node.files().image())) {
+            Result result =
+                    run(List.of(group, verb, "--data-dir", DIRECTORY), PATIENCE, directory.path());
+            node.files().replace(directory.remaining());
+            return result;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     Result run(List<String> words, long patience) {
+        return run(words, patience, DIRECTORY);
+    }
+
+    private Result run(List<String> words, long patience, String directory) {
         world.timeline().add("", "$ raftctl " + String.join(" ", words));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -112,8 +139,9 @@ final class Workstation extends Machine {
                         "RAFTCTL_OUTPUT",
                         "json",
                         "RAFTCTL_ENDPOINTS",
-                        world.nodes().stream()
-                                .map(SimNode::address)
+                        Stream.concat(
+                                        world.nodes().stream().map(SimNode::address),
+                                        moreEndpoints.stream())
                                 .collect(Collectors.joining(","))));
         long startedAt = nanoTime();
         killAt = Math.min(killAt, startedAt + patience);
@@ -122,12 +150,13 @@ final class Workstation extends Machine {
             exit = runner.run(
                     console,
                     Stream.concat(Stream.of("--yes", "--quiet"), words.stream())
+                            .map(word -> word.equals(DIRECTORY) ? directory : word)
                             .toArray(String[]::new));
         } catch (Killed killed) {
             exit = Result.KILLED;
         }
         killAt = Long.MAX_VALUE;
-        String printed = (out.size() > 0 ? out : err).toString(UTF_8);
+        String printed = (out.size() > 0 ? out : err).toString(UTF_8).replace(directory, DIRECTORY);
         Violation.unless(
                 printed.isEmpty() || printed.startsWith("{"), "%s prints %s", words, printed);
         Result result = new Result(

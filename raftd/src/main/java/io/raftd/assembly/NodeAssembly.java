@@ -78,7 +78,7 @@ public final class NodeAssembly {
                 host::nanoTime,
                 setup.slowWrite(),
                 (fields, term) -> recorder.journal().record(EventType.SLOW_WRITE, term, fields));
-        metrics = new NodeGauges(storage, resources, tracer, () -> node().nextRaftTick(), host);
+        metrics = new NodeGauges(storage, resources, tracer, this::node, host);
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         node = createNode(stored, setup, resources);
 

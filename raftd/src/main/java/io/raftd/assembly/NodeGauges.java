@@ -2,6 +2,7 @@ package io.raftd.assembly;
 
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
+import io.raftd.node.Node;
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.protocol.wire.Joiner;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     private final long startedAt;
     private final Rate served;
     private final Histogram writes = new Histogram(TimeUnit.SECONDS.toNanos(1));
-    private final LongSupplier electionDeadline;
+    private final Supplier<Node> node;
     private long campaignTerm;
     private long attempts;
     private long leaderChanges;
@@ -49,11 +49,11 @@ final class NodeGauges implements Gauges, Consumer<Event> {
             DataDirectory storage,
             NodeResources resources,
             WriteTracer tracer,
-            LongSupplier electionDeadline,
+            Supplier<Node> node,
             NodeHost clock) {
         this.clock = clock;
         startedAt = clock.nanoTime();
-        this.electionDeadline = electionDeadline;
+        this.node = node;
         this.storage = storage;
         links = resources.network();
         fsyncs = resources.fsyncs();
@@ -170,7 +170,7 @@ final class NodeGauges implements Gauges, Consumer<Event> {
 
     @Override
     public Status.Campaign campaign() {
-        long leftNs = Math.max(0, electionDeadline.getAsLong() - clock.nanoTime());
+        long leftNs = Math.max(0, node.get().nextRaftTick() - clock.nanoTime());
         return Status.Campaign.newBuilder()
                 .setAttempt(attempts)
                 .setNextAttemptMs(TimeUnit.NANOSECONDS.toMillis(leftNs))
@@ -180,6 +180,11 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     private @Nullable Long p99Us(Histogram durations) {
         Histogram.Summary last = durations.summary(clock.nanoTime());
         return last.count() == 0 ? null : TimeUnit.NANOSECONDS.toMicros(last.p99());
+    }
+
+    @Override
+    public long overdueEntries() {
+        return node.get().overdueEntries();
     }
 
     @Override

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * directory). Any node that has the entry sends it to the empty nodes that the entry names, and to
  * no other empty node.
  *
- * <p>With the autopilot, the first node also waits for a while after its start. Members of an old
- * cluster that the list lacks call in that time, and then nothing is formed.
+ * <p>With the autopilot, a node that is alone in its list waits for a while after its start. If its
+ * old cluster calls in that time, nothing is formed.
  *
  * <p>A node that is added later starts with an empty log. The leader notifies that node once the
  * new configuration is committed.
@@ -72,10 +72,10 @@ final class Bootstrap {
         this.options = options;
         this.transport = transport;
         this.greetAt = now;
-        // A member dials again within an election timeout, and applies twice a second.
+        // Followers miss their leader within two election timeouts, and then apply twice a second.
         this.formFrom = now
-                + (options.autopilot()
-                        ? 2 * Math.max(options.settings().electionTimeout(), 1_000_000_000)
+                + (options.autopilot() && options.foundsAlone()
+                        ? 3 * Math.max(options.settings().electionTimeout(), 1_000_000_000)
                         : 0);
         this.list = options.bootstrap().stream().map(Listed::toString).toList();
         this.hint = list.isEmpty()
@@ -188,6 +188,10 @@ final class Bootstrap {
         return new Target(cluster, genesis);
     }
 
+    boolean foundsAlone() {
+        return options.foundsAlone();
+    }
+
     long nextTurn() {
         return greetAt;
     }
@@ -200,7 +204,12 @@ final class Bootstrap {
 
     /** Returns a message for the operator that says what the node is waiting for. */
     String hint() {
-        return hint;
+        List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
+        return silent.isEmpty()
+                ? hint
+                : self.node() + " is not a member yet, and no member answers at "
+                        + Phrases.or(silent) + "; next: start one there, or restart " + self.node()
+                        + " with a member's address in --join";
     }
 
     private String waitingHint() {

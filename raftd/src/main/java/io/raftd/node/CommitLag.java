@@ -64,6 +64,11 @@ public final class CommitLag {
         return Math.max(0, committed - applied);
     }
 
+    /** Returns {@link #entries}, or 0 if the node has caught up. */
+    long overdueEntries(long now) {
+        return isCaughtUp(now) ? 0 : entries();
+    }
+
     boolean isCaughtUp(long now) {
         return entries() == 0 || now - recentUntil < 0;
     }

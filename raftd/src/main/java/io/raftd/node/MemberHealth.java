@@ -14,10 +14,30 @@ final class MemberHealth {
     private final Raft raft;
     private final DiskWatch disk;
     private final Map<ReplicaId, PeerHealth> reports = new HashMap<>();
+    private long now;
+    private long connectingUntil;
 
     MemberHealth(Raft raft, DiskWatch disk) {
         this.raft = raft;
         this.disk = disk;
+    }
+
+    void advance(long time) {
+        now = time;
+    }
+
+    /** Gives the members of a new configuration until this time to connect to each other. */
+    void connectingUntil(long time) {
+        connectingUntil = time;
+    }
+
+    /** Returns whether a link between two fit members is missing, but may be about to open. */
+    boolean isConnecting() {
+        return now - connectingUntil < 0
+                && !view().voters()
+                        .changingTo(LeaderView.replicas(raft.configuration().members()))
+                        .apart()
+                        .isEmpty();
     }
 
     void reported(ReplicaId replica, PeerHealth health) {

@@ -94,7 +94,7 @@ final class MembershipChanges {
             } else if (plan instanceof Refused r) {
                 request.reply()
                         .refused(
-                                r.forHealth() && health.isUncertain()
+                                r.forHealth() && (health.isUncertain() || health.isConnecting())
                                         ? new Refusal(Reason.BUSY, r.refusal().message())
                                         : r.refusal());
             } else if (plan instanceof Next next) {

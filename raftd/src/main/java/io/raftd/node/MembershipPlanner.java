@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A new voter keeps up with the leader (4.2.1).
  *   <li>A removed replica never rejoins, because its disk may hold state that the cluster has since
  *       discarded.
- *   <li>The {@link Voters} can commit during the change (4.3) and after it. {@code --force} skips
- *       this rule.
+ *   <li>The {@link Voters} can commit during the change (4.3) and after it, and a new voter does
+ *       not lower the number of failures that they survive. {@code --force} skips this rule.
  * </ul>
  */
 final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan> {
@@ -72,7 +72,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         this.featureLevel = view.configuration().featureLevel();
     }
 
-    /** Plans a change. {@code force} skips only the check that a quorum is reachable. */
+    /** Plans a change. {@code force} skips only the checks of the quorum. */
     static MembershipPlan plan(LeaderView view, MembershipChange change, boolean force) {
         if (view.configuration().isJoint()) {
             throw new IllegalArgumentException(
@@ -440,7 +440,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return next(current.of(voters, learners), view.configuration().lease(), what);
     }
 
-    /** Returns the plan, or a refusal if the voters could not commit during or after the change. */
+    /** Returns the plan, or a refusal if the change would stop the voters or weaken them. */
     private MembershipPlan next(Group group, @Nullable ReadLease lease, String what) {
         Voters<ReplicaId> before = view.voters();
         Voters<ReplicaId> during = before.changingTo(LeaderView.replicas(group.voters()));
@@ -464,7 +464,18 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                                             + obstacles(before, current.voters())),
                     true);
         }
-        checks.add("the change leaves " + after + (live ? "" : "; forced"));
+        boolean weakens = after.canLose() < before.canLose()
+                && group.voters().size() >= current.voters().size()
+                && group.voters().stream().anyMatch(this::isLearner);
+        if (weakens && !force) {
+            return new Refused(
+                    unsafe(what
+                            + " would lower the number of failures that the cluster survives from "
+                            + before.canLose() + " to " + after.canLose()
+                            + obstacles(during, group.voters())),
+                    true);
+        }
+        checks.add("the change leaves " + after + (live && !weakens ? "" : "; forced"));
         return new Next(group, lease, featureLevel, before.margin(), after, checks);
     }
 

@@ -168,6 +168,7 @@ public final class Node {
                 .filter(m -> !m.replica().equals(self))
                 .toList();
         c.capabilities.use(configuration);
+        c.health.connectingUntil(now + 2 * options.settings().electionTimeout());
         ports.transport().connect(others);
     }
 
@@ -251,6 +252,7 @@ public final class Node {
         diskWatch.advance(now);
         if (cluster != null) {
             cluster.raft.advance(now, wallMillis);
+            cluster.health.advance(now);
             cluster.pressure.advance(now, cluster.snapshots, cluster.repair.status());
         }
         for (Input next = inbox.poll(); next != null; next = inbox.poll()) {
@@ -358,6 +360,9 @@ public final class Node {
     }
 
     private void receive(BootstrapMessage m) {
+        if (cluster == null && outsider.ignores(m)) {
+            return;
+        }
         if (discovery != null) {
             discovery.receive(m, cluster == null ? outsider.cluster() : cluster.id);
         }
@@ -433,6 +438,11 @@ public final class Node {
         return cluster == null
                 ? NodeCondition.WITHOUT_CLUSTER
                 : NodeCondition.of(cluster, commitLag, now);
+    }
+
+    /** Returns how many committed entries this node has not applied, or 0 if it keeps up. */
+    public long overdueEntries() {
+        return commitLag.overdueEntries(now);
     }
 
     /** Returns on which members this node can count. It has a meaning only while the node leads. */

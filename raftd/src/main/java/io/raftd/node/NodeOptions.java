@@ -57,6 +57,11 @@ public record NodeOptions(
         return Stream.concat(bootstrap.stream().map(Listed::address), join.stream())
                 .toList();
     }
+    /** Returns whether the node would found a cluster of one, and knows no other address. */
+    boolean foundsAlone() {
+        return bootstrap.size() == 1 && seeds().stream().distinct().count() == 1;
+    }
+
     /** A node of the bootstrap list. */
     public record Listed(String node, String address) {
         @Override

@@ -73,6 +73,17 @@ final class Outsider {
         return term;
     }
 
+    /**
+     * Returns whether the message is a call that this node has not asked for. Any cluster that once
+     * had a member at this address makes such calls, so an empty node heeds only the answers to its
+     * own. A lone founder has nobody to ask, and may be that member after the loss of its disk.
+     */
+    boolean ignores(BootstrapMessage message) {
+        return message instanceof BootstrapMessage.Application
+                && damage == null
+                && !bootstrap.foundsAlone();
+    }
+
     void receive(BootstrapMessage message) {
         if (damage == null) {
             bootstrap.receive(message);

@@ -176,6 +176,11 @@ final class PeerLink implements ForwardingLink {
         return unanswered * dialer.tickMs() > REPORTED_SILENCE_MS ? SILENT : null;
     }
 
+    /** Returns whether the link is down, and not only because its first attempt is in progress. */
+    boolean hasFailed() {
+        return ready == null && problem != null;
+    }
+
     /** Returns the latest keepalive's round-trip time, or null if this connection has none. */
     @Nullable
     Long roundTripUs() {

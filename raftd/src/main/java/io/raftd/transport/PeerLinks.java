@@ -173,6 +173,13 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return joiners.list();
     }
 
+    @Override
+    public List<String> silentSeeds() {
+        return joinLinks.stream().allMatch(PeerLink::hasFailed)
+                ? joinLinks.stream().map(PeerLink::address).toList()
+                : List.of();
+    }
+
     Joiners joiners() {
         return joiners;
     }
@@ -240,6 +247,10 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
             }
             return gone;
         });
+        if (open) {
+            // The leader must hear of a missing link before it gives a new member a vote.
+            reportHealth();
+        }
     }
 
     /**
@@ -318,8 +329,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         Member after = elsewhere(replica);
         if (after != null && !after.equals(before)) {
             log.warn(
-                    "{} is at {} now, but the cluster has it at {};"
-                            + " next: raftctl member update {} {}",
+                    "{} advertises {}, but the cluster has it at {};"
+                            + " next: if it has moved: raftctl member update {} {}",
                     replica.node(),
                     next.address,
                     configuredAddress(replica),

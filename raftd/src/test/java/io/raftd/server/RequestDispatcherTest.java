@@ -223,6 +223,7 @@ class RequestDispatcherTest {
                         "disk_usage",
                         "repair_stuck",
                         "repair_needs_compaction",
+                        "overdue_entries",
                         "state_limited_by",
                         "autopilot",
                         "autopilot_tasks",

@@ -347,6 +347,11 @@ final class ServerFixture {
         }
 
         @Override
+        public long overdueEntries() {
+            return 0;
+        }
+
+        @Override
         public double opsPerSecond() {
             return 12.5;
         }

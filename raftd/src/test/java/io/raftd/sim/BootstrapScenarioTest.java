@@ -53,6 +53,21 @@ class BootstrapScenarioTest {
     }
 
     @Test
+    void wipedLoneFounderHeedsTheCallOfItsGrownCluster() {
+        Simulator world = Simulator.operated(SimPlan.calm(1, 3), 1, 1, 200);
+        world.run(5 * SECOND);
+        world.nodes().forEach(SimNode::startIfDown);
+        world.run(40 * SECOND);
+        SimNode founder = world.node("n1");
+        founder.keepCommandLine();
+        founder.loseDisk();
+        world.run(40 * SECOND);
+        assertThat(status(founder).cluster()).isEqualTo(status(world.node("n2")).cluster());
+        assertThat(world.invariants().committedConfiguration().isVoter(replica(founder)))
+                .isTrue();
+    }
+
+    @Test
     void nodeDoesNotSpinWhileBootstrapWaitsForDisk() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
         world.start();

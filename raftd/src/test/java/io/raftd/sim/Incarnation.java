@@ -150,7 +150,7 @@ final class Incarnation implements NodeHost {
 
     private NodeSetup setup() {
         NodeOptions options = new NodeOptions(
-                machine.address(),
+                machine.advertised(),
                 machine.bootstrap(),
                 world.settings(),
                 world.plan().sizes().inbox(),

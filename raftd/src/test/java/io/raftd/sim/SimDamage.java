@@ -140,7 +140,7 @@ public final class SimDamage {
      * Drops a damaged log, as {@code raftctl log rebuild} does. The first attempt may crash and be
      * repeated. Returns false, without changes, if a rebuild is unnecessary or impossible.
      */
-    public boolean dropLog(ReplicaId self, SeededRandom by) {
+    boolean dropLog(ReplicaId self, SeededRandom by) {
         files.cancelCrash();
         if (by.withProbability(0.3)) {
             files.killAfter(by.below(12));
@@ -158,11 +158,16 @@ public final class SimDamage {
                     again.run(files);
                 }
             }
-            gaveLogUp();
-            world.invariants().watch(self).durableState().dropLog();
+            droppedLog(self);
         }
         files.cancelCrash();
         return begun;
+    }
+
+    /** Records that an operator has dropped the log. */
+    public void droppedLog(ReplicaId self) {
+        gaveLogUp();
+        world.invariants().watch(self).durableState().dropLog();
     }
 
     /** Returns whether the log was dropped and has not been rebuilt yet. */

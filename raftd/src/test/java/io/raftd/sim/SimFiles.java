@@ -298,14 +298,14 @@ public final class SimFiles implements DataFiles {
     }
 
     /** Returns a copy of all files, including changes that are not yet fsynced. */
-    SortedMap<String, byte[]> image() {
+    public SortedMap<String, byte[]> image() {
         SortedMap<String, byte[]> image = new TreeMap<>();
         names.forEach((name, c) -> image.put(name, Arrays.copyOf(c.bytes, c.size)));
         return image;
     }
 
     /** Durably replaces all files. */
-    void replace(SortedMap<String, byte[]> image) {
+    public void replace(SortedMap<String, byte[]> image) {
         directoryChanges.clear();
         names.clear();
         image.forEach((name, bytes) -> {

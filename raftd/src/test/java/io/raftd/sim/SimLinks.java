@@ -92,6 +92,7 @@ final class SimLinks {
             }
         }
         former.forEach(peer -> requireNonNull(links.get(peer)).configured = null);
+        reportHealth();
     }
 
     boolean carries(Message message) {
@@ -100,6 +101,7 @@ final class SimLinks {
                 || link != null
                         && PeerLinks.followsTheSender(message)
                         && isCalling(link)
+                        && world.node(link.peer.node()).address().equals(link.announced)
                         && !link.address.equals(link.announced);
     }
 
@@ -189,7 +191,7 @@ final class SimLinks {
         SimNode peer = world.node(link.peer.node());
         return peer.isUp()
                 && !peer.isPaused()
-                && peer.address().equals(link.announced)
+                && peer.advertised().equals(link.announced)
                 && requireNonNull(peer.process()).recovered().self().equals(link.peer)
                 && requireNonNull(peer.process())
                         .wire()
@@ -219,6 +221,10 @@ final class SimLinks {
             return;
         }
         SimNode there = world.nodeAt(link.address);
+        if (there != null && !world.nodes().contains(there)) {
+            fail(link, "refused, MISMATCH: this is a node of another cluster");
+            return;
+        }
         if (there != null
                 && there.isUp()
                 && (there.isPaused()
@@ -246,7 +252,7 @@ final class SimLinks {
             link.problem = null;
             owner.met(link.peer, there.capabilities());
             link.open.met(self, machine.capabilities());
-            link.open.wire().links().calledBy(self, machine.address());
+            link.open.wire().links().calledBy(self, machine.advertised());
             link.reported = null;
             reportHealth();
         }

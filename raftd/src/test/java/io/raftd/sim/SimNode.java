@@ -55,6 +55,8 @@ public final class SimNode {
     private int release = MixedReleases.NEW;
 
     private String address;
+    private @Nullable String advertised;
+    private boolean keepsCommandLine;
     private @Nullable StateBudget smallHeap;
     private boolean diskHung;
     private boolean autopilot;
@@ -82,6 +84,22 @@ public final class SimNode {
         return address;
     }
 
+    String advertised() {
+        return advertised == null ? address : advertised;
+    }
+
+    /** Restarts the process with this {@code --advertise}, or with none. */
+    public void restartAdvertising(@Nullable String next) {
+        kill();
+        advertised = next;
+        start();
+    }
+
+    /** Leaves {@code --bootstrap} in place, although the doctor warns of it. */
+    void keepCommandLine() {
+        keepsCommandLine = true;
+    }
+
     /** Kills the process, and gives the next one another address. */
     public void move(String next) {
         kill();
@@ -96,6 +114,7 @@ public final class SimNode {
     List<NodeOptions.Listed> bootstrap() {
         boolean founds = world.bootstrap().contains(new NodeOptions.Listed(id(), address))
                 && (!joined
+                        || keepsCommandLine
                         || world.keepsBootstrap()
                                 && world.bootstrap().stream()
                                         .anyMatch(other ->

@@ -156,11 +156,16 @@ final class SimWire implements PeerNetwork {
             return;
         }
         Packet<BootstrapMessage> packet = Packet.of(message);
-        unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), () -> {
+        Runnable arrive = () -> {
             BootstrapMessage received = packet.open();
             trace(to, received, packet.checksum());
             to.offer(new Input.ReceivedBootstrap(received));
-        }));
+        };
+        if (world.nodes().contains(to)) {
+            unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), arrive));
+        } else {
+            unflushed.add(() -> world.events().after(Neighbourhood.DELAY, arrive));
+        }
     }
 
     @Override

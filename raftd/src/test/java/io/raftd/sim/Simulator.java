@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,8 @@ public final class Simulator {
 
     private final SimPlan plan;
     private final SeededRandom random;
-    private final EventQueue events = new EventQueue();
+    private final Neighbourhood neighbourhood;
+    private final EventQueue events;
     private final EventTrace timeline;
     private final Invariants invariants;
     private final SimNetwork network;
@@ -66,7 +68,7 @@ public final class Simulator {
 
     /** Creates a simulator that keeps the last {@code lines} events for failure reports. */
     public Simulator(SimPlan plan, int lines) {
-        this(plan, lines, plan.nodes(), false);
+        this(plan, new Neighbourhood(lines), firstAddresses(plan), plan.nodes(), false);
     }
 
     /**
@@ -76,13 +78,34 @@ public final class Simulator {
      * @param autopilots the probability that a node has the autopilot
      */
     public static Simulator operated(SimPlan plan, int founders, double autopilots, int lines) {
-        Simulator world = new Simulator(plan, lines, founders, true);
-        SeededRandom commandLines = world.random.fork("command lines");
-        world.keepsBootstrap = autopilots > 0 || commandLines.withProbability(0.5);
-        world.updatesSeeds = commandLines.withProbability(0.5);
-        world.nodes.forEach(node -> node.autopilot(commandLines.withProbability(autopilots)));
+        Simulator world =
+                new Simulator(plan, new Neighbourhood(lines), firstAddresses(plan), founders, true);
+        world.drawCommandLines(autopilots);
         world.nodes.subList(0, founders).forEach(SimNode::start);
         return world;
+    }
+
+    /**
+     * Adds a cluster with the same node ids to the network, and starts none of its nodes. If it has
+     * no founders, they try to join the first cluster.
+     */
+    public Simulator neighbour(List<String> addresses, int founders, double autopilots) {
+        Simulator other = new Simulator(plan, neighbourhood, addresses, founders, true);
+        other.drawCommandLines(autopilots);
+        return other;
+    }
+
+    private void drawCommandLines(double autopilots) {
+        SeededRandom commandLines = random.fork("command lines");
+        keepsBootstrap = autopilots > 0 || commandLines.withProbability(0.5);
+        updatesSeeds = commandLines.withProbability(0.5);
+        nodes.forEach(node -> node.autopilot(commandLines.withProbability(autopilots)));
+    }
+
+    private static List<String> firstAddresses(SimPlan plan) {
+        return IntStream.range(0, plan.nodes())
+                .mapToObj(i -> "127.0.0.1:" + (FIRST_PORT + i))
+                .toList();
     }
 
     boolean keepsBootstrap() {
@@ -96,6 +119,9 @@ public final class Simulator {
 
     /** Returns the addresses at which a node without data looks for the cluster. */
     public List<String> seeds() {
+        if (bootstrap.isEmpty()) {
+            return neighbourhood.first().seeds();
+        }
         return bootstrap.stream()
                 .map(listed -> updatesSeeds ? node(listed.node()).address() : listed.address())
                 .toList();
@@ -105,13 +131,22 @@ public final class Simulator {
         return autopilot;
     }
 
-    private Simulator(SimPlan plan, int lines, int founders, boolean operated) {
+    private Simulator(
+            SimPlan plan,
+            Neighbourhood neighbourhood,
+            List<String> addresses,
+            int founders,
+            boolean operated) {
         this.operated = operated;
         this.plan = plan;
-        timeline = new EventTrace(events, lines);
+        this.neighbourhood = neighbourhood;
+        neighbourhood.add(this);
+        events = neighbourhood.events;
+        timeline = neighbourhood.timeline;
         invariants = new Invariants(
                 new MemoryBounds(plan.settings(), plan.sizes().inbox(), this::state));
-        random = new SeededRandom(plan.seed());
+        SeededRandom seeded = new SeededRandom(plan.seed());
+        random = neighbourhood.first() == this ? seeded : seeded.fork(addresses.toString());
         network = new SimNetwork(
                 events,
                 random.fork("network"),
@@ -122,7 +157,7 @@ public final class Simulator {
         releases = new MixedReleases(plan.faults().contains(Fault.DOWNGRADE), nodes);
         operator = new SimOperator(this, random.fork("operator"));
         for (int i = 0; i < plan.nodes(); i++) {
-            bootstrap.add(new Listed("n" + (i + 1), "127.0.0.1:" + (FIRST_PORT + i)));
+            bootstrap.add(new Listed("n" + (i + 1), addresses.get(i)));
         }
         SeededRandom clocks = random.fork("clocks");
         for (int i = 0; i < plan.nodes(); i++) {
@@ -262,13 +297,14 @@ public final class Simulator {
         return nodes.get(Integer.parseInt(id.substring(1)) - 1);
     }
 
+    /** Returns the machine at an address, which may be a neighbour's. */
     public @Nullable SimNode nodeAt(String address) {
         for (SimNode node : nodes) {
             if (node.address().equals(address)) {
                 return node;
             }
         }
-        return null;
+        return neighbourhood.strangerAt(this, address);
     }
 
     boolean isOperated() {

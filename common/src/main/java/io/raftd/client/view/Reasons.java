@@ -134,7 +134,11 @@ final class Reasons {
                 ? ClusterView.DEFAULT_MAX_LAG
                 : replication.maxLag();
         String node = status.getNode();
-        long behind = status.getCommitIndex() - status.getAppliedIndex();
+        // The node's own commit index ends with its log, however far the leader is ahead.
+        long behind = Math.max(
+                status.getOverdueEntries(), status.getCommitIndex() - status.getAppliedIndex());
+        boolean overdue =
+                status.getOverdueEntries() > 0 && replication.maxLag() == ClusterView.LAG_BY_TIME;
         if (MemberState.DAMAGED.is(status.getState())) {
             add(Code.NO_LEADER, node, node + " has no leader");
             add(Code.DAMAGED, node, damaged(status));
@@ -142,7 +146,7 @@ final class Reasons {
             add(Code.NOT_FORMED, node, node + " does not belong to a cluster yet");
         } else if (status.getLeader().isEmpty()) {
             add(Code.NO_LEADER, node, node + " has no leader");
-        } else if (behind > maxLag) {
+        } else if (overdue || behind > maxLag) {
             add(
                     Code.LAGGING,
                     node,

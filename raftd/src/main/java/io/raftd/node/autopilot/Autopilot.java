@@ -164,7 +164,7 @@ public final class Autopilot {
             applicants.add(own);
         }
         if (leads()) {
-            // A node that has lost its disk may know no address of the cluster.
+            // A damaged node or a wiped founder may know no address of the cluster.
             discovery.send(
                     own,
                     c.members().stream()
@@ -194,6 +194,7 @@ public final class Autopilot {
                     && !stored.equals(applicant.node())
                     && !applicant.node().equals(self)
                     && (condition == Condition.LEADERLESS || condition == Condition.LED)
+                    && applicant.application().heard().contains(self.replica())
                     && applicant.aloneMs() >= Rules.SILENCE_MS) {
                 moved.add(applicant.node());
             }

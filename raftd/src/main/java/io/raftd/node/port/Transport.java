@@ -47,6 +47,11 @@ public interface Transport {
         return false;
     }
 
+    /** Returns the addresses at which this node asks to join if all have failed, and else none. */
+    default List<String> silentSeeds() {
+        return List.of();
+    }
+
     /** Sends all queued messages. The node calls this after each batch of inputs. */
     void flush();
 }

@@ -57,6 +57,9 @@ public interface Gauges {
     /** Describes this node's campaign. The result has a meaning only while the node campaigns. */
     Status.Campaign campaign();
 
+    /** Returns how many committed entries the node has not applied, or 0 if it keeps up. */
+    long overdueEntries();
+
     /** Returns the rate of reads and writes over the last few seconds. */
     double opsPerSecond();
 

@@ -107,6 +107,7 @@ public final class StatusReport {
                 .setLeaderPriority(now.leadership().priority())
                 .setCommitIndex(log.commitIndex())
                 .setAppliedIndex(log.appliedIndex())
+                .setOverdueEntries(gauges.overdueEntries())
                 .setFirstIndex(log.firstIndex())
                 .setLastIndex(log.lastIndex())
                 .setLastTerm(log.lastTerm())
