@@ -47,7 +47,11 @@ class OperatorMutantsTest {
             assertThat(seed.find())
                     .as("a seed must find this: %s", mutant.fault())
                     .isTrue();
-            assertThatCode(() -> new OperatedRun(Long.parseLong(seed.group(1)), 1).run())
+            long found = Long.parseLong(seed.group(1));
+            assertThatCode(() -> {
+                        new OperatedRun(found, 1).run();
+                        new MistakenRun(found, 1).run();
+                    })
                     .as("that seed without the mutant")
                     .doesNotThrowAnyException();
         }

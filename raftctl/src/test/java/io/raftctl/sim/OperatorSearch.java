@@ -2,6 +2,7 @@ package io.raftctl.sim;
 
 import io.raftd.sim.Violation;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -9,10 +10,20 @@ import org.junit.jupiter.api.Timeout;
 class OperatorSearch {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void runsSeedsUntilOneFails() {
+    void troubles() {
+        search(seed -> new OperatedRun(seed, 1).run());
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void mistakes() {
+        search(seed -> new MistakenRun(seed, 1).run());
+    }
+
+    private static void search(LongConsumer run) {
         for (long seed = 1; seed <= OperatorTest.SOAK_SEEDS; seed++) {
             try {
-                new OperatedRun(seed, 1).run();
+                run.accept(seed);
             } catch (Violation violation) {
                 throw new Violation("seed " + seed + ": " + violation.headline(), "", violation);
             }

@@ -30,6 +30,7 @@ class OperatorTest {
     static final int SOAK_SEEDS = 5000;
 
     private static final int UNATTENDED_SOAK_SEEDS = 500;
+    private static final int MISTAKEN_SOAK_SEEDS = 1000;
     private static final int BATCH = 100;
     private static final Path REPORTS = Path.of("target", "operator");
     private static final int REPORTED_LINES = 100_000;
@@ -95,9 +96,33 @@ class OperatorTest {
         run(TestRun.freshSeed(), TestRun.scaled(UNATTENDED_SOAK_SEEDS), OperatorTest::unattended);
     }
 
-    private static Set<Troubles.Kind> run(
-            long first, int seeds, LongFunction<Set<Troubles.Kind>> one) {
-        Set<Troubles.Kind> seen = ConcurrentHashMap.newKeySet();
+    @Test
+    @Tag(Sample.TAG)
+    void mistakesDoNoHarm() {
+        run(TestRun.seed(1), TestRun.scaled(Sample.of(2, 20)), OperatorTest::mistaken);
+    }
+
+    @Test
+    @Tag("gate")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void noKindOfMistakeDoesHarm() {
+        assertThat(run(TestRun.seed(1), BATCH, OperatorTest::mistaken))
+                .containsOnly(MistakenRun.Mishap.values());
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void mistakesDoNoHarmForManySeeds() {
+        run(TestRun.freshSeed(), TestRun.scaled(MISTAKEN_SOAK_SEEDS), OperatorTest::mistaken);
+    }
+
+    private static Set<MistakenRun.Mishap> mistaken(long seed) {
+        return new MistakenRun(seed, REPORTED_LINES).run();
+    }
+
+    private static <K> Set<K> run(long first, int seeds, LongFunction<Set<K>> one) {
+        Set<K> seen = ConcurrentHashMap.newKeySet();
         Map<Long, String> broken = new ConcurrentSkipListMap<>();
         LongStream.range(first, first + seeds).parallel().forEach(seed -> {
             try {

@@ -158,7 +158,8 @@ final class TestWorker {
     private static String[] patterns(List<String> tests) {
         return Stream.concat(
                         Stream.of(".*Test"),
-                        tests.stream().map(name -> Pattern.quote(ROOT + "." + name)))
+                        tests.stream()
+                                .map(name -> Pattern.quote(ROOT + "." + name.split("#", 2)[0])))
                 .toArray(String[]::new);
     }
 

@@ -1,0 +1,250 @@
+package io.raftctl.sim;
+
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Member;
+import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
+import io.raftd.sim.Violation;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One seed of a cluster among neighbours, and among people who make mistakes. It may have grown
+ * from one node, and all, some or none of its nodes have the autopilot. After each mishap, the
+ * doctor must lead it back to health with all its sound members.
+ */
+final class MistakenRun {
+    private static final int ROUNDS = 2;
+
+    /** In this time, an autopilot does all that it is going to do. */
+    private static final long SETTLING = 25 * SECOND;
+
+    enum Mishap {
+        NEIGHBOUR,
+        COPIED_ID,
+        WRONG_ADVERTISE,
+        FIREWALL,
+        SUCCESSOR,
+        DAMAGE,
+        LONG_ABSENCE
+    }
+
+    private final Simulator world;
+    private final SeededRandom random;
+    private final Troubles troubles;
+    private final Truth truth;
+    private final Writer writer;
+    private final Workstation raftctl;
+    private final AdviceCheck advice;
+    private final int size;
+    private final double autopilots;
+    private int machinesInUse;
+
+    MistakenRun(long seed, int lines) {
+        random = new SeededRandom(seed).fork("mistaken");
+        size = random.pick(List.of(3, 3, 3, 4, 5));
+        machinesInUse = random.pick(List.of(1, 1, 2, size, size));
+        autopilots = random.pick(List.of(0.0, 0.7, 1.0));
+        world = Simulator.operated(
+                OperatedRun.plan(seed, size + ROUNDS, random), machinesInUse, autopilots, lines);
+        troubles = new Troubles(world);
+        truth = new Truth(world, troubles);
+        writer = new Writer(world);
+        raftctl = new Workstation(world, id -> {
+            throw new AssertionError("nobody restarts " + id);
+        });
+        advice = new AdviceCheck(truth, writer, raftctl, random.fork("advice"));
+        world.observe(MistakenRun::checkAddresses);
+    }
+
+    /** Runs the seed, and returns the mishaps in it. Throws if a promise is broken. */
+    Set<Mishap> run() {
+        Set<Mishap> seen = EnumSet.noneOf(Mishap.class);
+        world.guarded(() -> {
+            grow();
+            for (int round = 0; round < ROUNDS; round++) {
+                Mishap mishap = random.pick(List.of(Mishap.values()));
+                seen.add(mishap);
+                survive(mishap);
+            }
+        });
+        return seen;
+    }
+
+    private void grow() {
+        Violation.unless(writer.commitsWithin(20 * SECOND), "the cluster does not form");
+        write(random.pick(List.of(0, 5, 40)));
+        while (machinesInUse < size) {
+            addVoter(world.nodes().get(machinesInUse++));
+        }
+        if (random.withProbability(0.5)) {
+            writer.load(300 * MILLISECOND, 20);
+        }
+        pause(2 * SECOND);
+    }
+
+    private void survive(Mishap mishap) {
+        List<Member> voters = truth.voters();
+        SimNode node =
+                truth.machine(random.withProbability(0.3) ? voters.get(0) : random.pick(voters));
+        world.timeline().add(node.id(), "mishap: " + mishap);
+        switch (mishap) {
+            case NEIGHBOUR -> giveAddressToANeighbour(node);
+            case COPIED_ID -> startTwin(node);
+            case WRONG_ADVERTISE -> advertiseWrongly(node);
+            case FIREWALL -> joinBehindAFirewall();
+            case SUCCESSOR -> {
+                troubles.scrap(node);
+                addVoter(world.nodes().get(machinesInUse++));
+            }
+            case DAMAGE -> troubles.strike(Troubles.Kind.DAMAGE, node);
+            case LONG_ABSENCE -> returnFarBehind(node);
+        }
+        mend();
+        for (Member voter : voters) {
+            Violation.unless(
+                    truth.committed().isVoter(voter.replica())
+                            || troubles.isScrapped(truth.machine(voter)),
+                    "Help does harm: the sound %s has lost its vote",
+                    voter);
+        }
+    }
+
+    private void mend() {
+        Violation.unless(advice.mend(), "Advice leads to recovery");
+    }
+
+    /** The node of a new cluster that gets the address often has the old member's id too. */
+    private void giveAddressToANeighbour(SimNode node) {
+        String address = node.address();
+        troubles.strike(Troubles.Kind.CRASH, node);
+        troubles.moveAway(List.of(node));
+        int founders = Math.max(2 + random.below(2), node.endpoint() + 1);
+        List<String> addresses = troubles.newAddresses(world.size());
+        addresses.set(
+                random.withProbability(0.7) ? node.endpoint() : random.below(founders), address);
+        Simulator neighbour = world.neighbour(addresses, founders, autopilots);
+        for (SimNode founder : neighbour.nodes().subList(0, founders)) {
+            world.events().after(random.below(SETTLING / 2), founder::startIfDown);
+        }
+        pause(SETTLING);
+        Violation.unless(
+                new Writer(neighbour).commitsWithin(10 * SECOND) && writer.commitsWithin(SECOND),
+                "Clusters do not stay apart: one hinders the other");
+        mend();
+        neighbour.nodes().forEach(SimNode::kill);
+    }
+
+    private void startTwin(SimNode node) {
+        SimNode twin = world.neighbour(troubles.newAddresses(world.size()), 0, autopilots)
+                .node(node.id());
+        twin.startIfDown();
+        raftctl.addEndpoint(twin.address());
+        pause(random.below(SETTLING));
+        mend();
+        twin.kill();
+    }
+
+    private void advertiseWrongly(SimNode node) {
+        node.restartAdvertising(Orders.TYPO);
+        if (random.withProbability(0.5)) {
+            troubles.strike(
+                    random.pick(List.of(Troubles.Kind.ISOLATION, Troubles.Kind.CUT_LINK)), node);
+        }
+        pause(SETTLING);
+        mend();
+        node.restartAdvertising(null);
+        pause(Troubles.GRACE);
+    }
+
+    private static void checkAddresses(SimNode node, Event event) {
+        if (event instanceof Event.ConfigurationChanged changed) {
+            Violation.unless(
+                    changed.configuration().members().stream()
+                            .noneMatch(member -> member.address().equals(Orders.TYPO)),
+                    "Help does harm: %s stores an address at which nothing answers",
+                    node.id());
+        }
+    }
+
+    /** Whether the new node gets a vote or not, as many voters as before may then fail. */
+    private void joinBehindAFirewall() {
+        SimNode joining = world.nodes().get(machinesInUse++);
+        List<SimNode> voters =
+                new ArrayList<>(truth.voters().stream().map(truth::machine).toList());
+        for (SimNode voter : voters) {
+            if (voter != world.leader() && random.withProbability(0.7)) {
+                troubles.obstruct(joining, voter, 1 + random.below(3));
+            }
+        }
+        troubles.startEmpty(joining);
+        pause(SETTLING);
+        add(joining);
+        int margin = (voters.size() - 1) / 2;
+        for (int i = 0; i < margin; i++) {
+            SimNode leader = world.leader();
+            SimNode victim =
+                    leader != null && random.withProbability(0.7) ? leader : random.pick(voters);
+            voters.remove(victim);
+            troubles.strike(Troubles.Kind.CRASH, victim);
+        }
+        Violation.unless(
+                writer.commitsWithin(truth.commitBound()),
+                "Help does harm: with %s, the cluster no longer survives the loss of %d",
+                joining.id(),
+                margin);
+        mend();
+        addVoter(joining);
+    }
+
+    private void returnFarBehind(SimNode node) {
+        troubles.strike(Troubles.Kind.CRASH, node);
+        write(random.pick(List.of(5, 120)));
+        long missed = world.invariants().committedIndex();
+        troubles.strike(Troubles.Kind.SLOW_LINKS, node);
+        node.startIfDown();
+        pause(Troubles.GRACE);
+        Workstation.Result health = raftctl.run("health", "--local", "-e", node.address());
+        Violation.unless(
+                health.exit() != 0 || requireNonNull(node.status()).log().appliedIndex() >= missed,
+                "The verdict is too good: %s lacks entry %d: %s",
+                node.id(),
+                missed,
+                health);
+        troubles.mendLinks(List.of(node));
+        mend();
+        health = raftctl.run("health", "--local", "-e", node.address());
+        Violation.unless(health.exit() == 0, "The verdict faults a sound node: %s", health);
+    }
+
+    private void addVoter(SimNode node) {
+        if (!node.isUp()) {
+            troubles.startEmpty(node);
+        }
+        pause(SECOND / 10);
+        troubles.awaitSteady();
+        Workstation.Result result = add(node);
+        Violation.unless(result.exit() == 0, "A safe command fails: %s", result);
+    }
+
+    private Workstation.Result add(SimNode node) {
+        return raftctl.run("member", "add", node.id(), node.address());
+    }
+
+    private void write(int keys) {
+        for (int i = 0; i < keys; i++) {
+            writer.writes("data" + i, Writer.LARGE_VALUE, truth.commitBound());
+        }
+    }
+
+    private void pause(long time) {
+        world.events().run(world.events().now() + time);
+    }
+}
