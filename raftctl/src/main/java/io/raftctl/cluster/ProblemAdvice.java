@@ -156,12 +156,18 @@ record ProblemAdvice(
                     Step.deed(Deed.MEND_DISK, "check the disk of " + node.name(), node.name())
                             .thenRun("wait", "caught-up=" + node.name()));
         }
+        Step link = members()
+                .linkToLeader(
+                        "check the network between " + node.name() + " and " + view.leader(),
+                        node.name());
+        if (status != null && status.getCluster().isEmpty()) {
+            // It answers only once it has created its log, and reports no disk space before that.
+            return List.of(
+                    link,
+                    Step.deed(Deed.FREE_DISK, "check that its disk has free space", node.name()));
+        }
         return List.of(
-                members()
-                        .linkToLeader(
-                                "check the network between " + node.name() + " and "
-                                        + view.leader(),
-                                node.name()),
+                link,
                 Step.run("-e", node.address(), "health", "--local"),
                 Step.note("before you stop another voter:").command("member", "can-stop", "ID"));
     }

@@ -160,6 +160,8 @@ final class MistakenRun {
         }
         pause(SETTLING);
         mend();
+        // No doctor sees the links to machines that are not in use yet.
+        troubles.mendLinks(List.of(node));
         node.restartAdvertising(null);
         pause(Troubles.GRACE);
     }
