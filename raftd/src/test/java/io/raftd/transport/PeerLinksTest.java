@@ -323,8 +323,12 @@ class PeerLinksTest {
         TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
         sender.connect(n2.member());
         sender.sendUntilReceived(HELLO, n2);
+        // If n2 called back only after its removal, it would get a new link.
+        await().until(() -> sender.met.size() >= 2);
         sender.connect();
-        sender.sendUntilReceived(HELLO, n2);
+        Message last = new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 8);
+        sender.send(last);
+        await().until(() -> n2.received.contains(new Input.Received(last)));
     }
 
     @Test
