@@ -8,7 +8,6 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.history.History;
 import io.raftd.kv.mvcc.KeyView;
-import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
 import java.util.List;
@@ -217,13 +216,13 @@ class BorrowedValuesTest extends HistoryModel {
         IntStream.range(0, 500).forEach(i -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000));
         shrinkDiskTo(room);
         assertThat(node.disk.used())
-                .isLessThan(HistoryFiles.withLenders(history().limit()) + 2 * FiledStore.FILE);
+                .isLessThan(Math.max(room / 8 * 7, 2 * history().limit()) + 2 * FiledStore.FILE);
         return revision + 1 - verify(node);
     }
 
     /** Lets another program take the space that the node frees, until {@code room} is left. */
     private void shrinkDiskTo(long room) {
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < 30; i++) {
             node.finishJobs();
             node.disk.limit(Math.max(room, node.disk.used()));
             node.store.checkFiles();
@@ -242,11 +241,47 @@ class BorrowedValuesTest extends HistoryModel {
         assertThat(verify(restart(node.disk.killed(), snapshot))).isBetween(100L, oldest);
     }
 
+    /** The lenders take over three times the history's share. */
+    @Test
+    void lendersOutlastARestartOnADiskThatHasShrunk() throws IOException {
+        start(true);
+        overwrite(400, 3, 500);
+        shrinkDiskTo(400_000);
+        long oldest = verify(node);
+        byte[] snapshot = node.snapshot();
+
+        assertThat(history().bytesFrom(oldest)).isGreaterThanOrEqualTo(history().limit());
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isLessThanOrEqualTo(oldest);
+    }
+
+    @Test
+    void receiverWithASmallDiskTakesTheLendersOfItsWholeShare() throws IOException {
+        start(true);
+        overwrite(400, 3, 500);
+        byte[] snapshot = node.snapshot();
+        long index = node.store.appliedIndex();
+        FiledStore follower = new FiledStore(new CrashableFiles());
+        follower.disk.limit(400_000);
+
+        long back = 0;
+        for (boolean taken = true; taken; ) {
+            byte[] part = node.directory.send(index, back, 5000);
+            assertThat(part).isNotEmpty();
+            taken = follower.directory.receive(index, back, part);
+            back += part.length;
+        }
+        follower.directory.markReceived(index);
+
+        assertThat(follower.disk.used()).isLessThan(370_000);
+        assertThat(history().bytesFrom(verify(restart(follower.disk.powerLost(), snapshot))))
+                .isGreaterThan(follower.directory.share().allowance());
+    }
+
     @Test
     void displacedLendersLeaveTheHeapWithTheirBorrowers() {
         start(true);
         overwrite(400, 3, 500);
-        shrinkDiskTo(400_000);
+        shrinkDiskTo(100_000);
         assertThat(history().heapBytes()).isGreaterThan(150_000);
         for (int i = 0; i < 30; i++) {
             assertThat(history().bytesFrom(verify(node)))
@@ -262,7 +297,7 @@ class BorrowedValuesTest extends HistoryModel {
     void startWithoutTheDisplacedLendersOffersTheLaterChanges() throws IOException {
         start(true);
         overwrite(400, 3, 500);
-        shrinkDiskTo(400_000);
+        shrinkDiskTo(100_000);
         overwrite(20, 1, 500);
         byte[] snapshot = node.snapshot();
         assertThat(verify(restart(node.disk.killed(), snapshot))).isLessThan(revision - 15);
@@ -273,12 +308,7 @@ class BorrowedValuesTest extends HistoryModel {
         node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 64 << 10, Long.MAX_VALUE));
         start(true);
         overwrite(400, 3, 500);
-        node.finishJobs();
-        node.disk.limit(node.disk.used());
-        for (int i = 0; i < 2; i++) {
-            node.store.checkFiles();
-            node.finishJobs();
-        }
+        shrinkDiskTo(150_000);
         assertThat(node.disk.used()).as("less than one round of writes").isLessThan(400 * 500);
         assertThat(history().heapBytes()).isLessThan(64 << 10);
         assertThat(verify(node)).isBetween(revision - 200, revision - 15);

@@ -56,7 +56,23 @@ class DiskPlanTest {
     }
 
     @Test
-    void soDoesTheLog() {
+    void lendersTakeFromTheArchiveAndAtMostHalfOfTheReserve() {
+        whenever(
+                plan -> plan.historyCapacity() > 0
+                        && plan.used().history()
+                                <= Math.min(
+                                        plan.historyCapacity(),
+                                        plan.historyLimit() + DiskPlan.MAX_LENDER_BYTES),
+                plan -> plan.used().log()
+                                + plan.used().history()
+                                + plan.archiveLimit()
+                                + 2 * plan.nextSnapshotBytes()
+                                + plan.reserve() / 2
+                        <= plan.room());
+    }
+
+    @Test
+    void logLeavesTheReserveAndRoomForTheNextSnapshot() {
         whenever(
                 plan -> plan.logLimit() > 0,
                 plan -> plan.logLimit() + 2 * plan.nextSnapshotBytes() + plan.reserve()

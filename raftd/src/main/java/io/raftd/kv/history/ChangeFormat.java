@@ -3,6 +3,7 @@ package io.raftd.kv.history;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.Value;
+import io.raftd.node.port.DiskPlan;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ enum ChangeFormat {
     BORROWING(2);
 
     /** The most by which a change that borrows may lie behind the previous one. */
-    static final long MAX_BORROWING_DISTANCE = 32 << 20;
+    static final long MAX_BORROWING_DISTANCE = DiskPlan.MAX_LENDER_BYTES;
 
     private static final ChangeFormat[] BY_CODE = {FIXED, COMPACT, BORROWING};
     private static final int LENGTH_BITS = 28;

@@ -3,7 +3,6 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.node.port.HistoryFiles;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -84,14 +83,15 @@ final class ChangeLog {
      */
     int firstAllowed(long spareBytes) {
         long filesFrom = Math.max(diskFrom(), start() + writer.displacedBytes());
-        long heap = spareBytes / 2 + writer.displacedBytes() / 2;
+
         return Math.max(
-                firstNeededBy(chunkAt(end - writer.allowance())), chunkAt(filesFrom - heap));
+                firstNeededBy(chunkAt(end - writer.allowance())),
+                chunkAt(filesFrom - spareBytes / 2));
     }
 
     /** Returns the first position that has a place on the disk. */
     private long diskFrom() {
-        return end - HistoryFiles.withLenders(writer.allowance());
+        return end - writer.capacity();
     }
 
     /** Moves the chunks without a place on the disk to the heap. */

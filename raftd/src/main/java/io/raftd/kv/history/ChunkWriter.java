@@ -3,7 +3,7 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.files.FileProblem;
-import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.HistoryFiles.Share;
 import io.raftd.node.port.Worker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ final class ChunkWriter {
     private long displaced;
 
     private long deleted;
-    private long allowance = DiskPlan.MAX_HISTORY_BYTES;
+    private Share share = Share.LARGEST;
     private boolean busy;
     private boolean failing;
     private @Nullable Runnable closed;
@@ -39,7 +39,7 @@ final class ChunkWriter {
     /** Only the running job uses this. */
     private @Nullable ByteBuffer buffer;
 
-    private record Outcome(long allowance, @Nullable IOException failure) {}
+    private record Outcome(Share share, @Nullable IOException failure) {}
 
     /** Continues files that end at a position. {@code progress} runs after each job. */
     ChunkWriter(HistorySpace space, DisplacedLenders lenders, long end, Runnable progress) {
@@ -68,7 +68,11 @@ final class ChunkWriter {
 
     /** Returns the history's share of the disk. */
     long allowance() {
-        return allowance;
+        return share.allowance();
+    }
+
+    long capacity() {
+        return share.capacity();
     }
 
     void write(Chunk chunk) {
@@ -124,7 +128,7 @@ final class ChunkWriter {
                         deleted = start;
                         skipTo(end);
                     }
-                    allowance = Math.max(space.bufferBytes(), outcome.allowance);
+                    share = outcome.share.atLeast(space.bufferBytes());
                     finish(outcome.failure);
                 },
                 this::finish);
@@ -158,7 +162,7 @@ final class ChunkWriter {
         } catch (IOException e) {
             failure = e;
         }
-        return new Outcome(space.files().allowance(), failure);
+        return new Outcome(space.files().share(), failure);
     }
 
     private void store(List<RecordedChange> changes) throws IOException {

@@ -62,8 +62,8 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     }
 
     @Override
-    public long allowance() {
-        return ALLOWANCE;
+    public Share share() {
+        return new Share(ALLOWANCE, ALLOWANCE);
     }
 
     @Override

@@ -15,9 +15,12 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
 
     /**
      * The largest share of a history on any disk, because a start may have to read all of it. The
-     * {@link HistoryFiles#withLenders lenders} come on top.
+     * lenders come on top.
      */
     public static final long MAX_HISTORY_BYTES = 8L << 30;
+
+    /** The most that a history keeps only to lend old values, which is part of its format. */
+    public static final long MAX_LENDER_BYTES = 32 << 20;
 
     /** The history frees its space in files of this size, which is part of its format. */
     public static final int HISTORY_FILE_BYTES = 8 << 20;
@@ -110,9 +113,17 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
         return Math.min(besideLog(), Math.min(MAX_HISTORY_BYTES, shared() / 4));
     }
 
+    /**
+     * Returns the room for the history and its lenders: all but the log and half of the reserve.
+     */
+    public long historyCapacity() {
+        return Math.max(0, shared() + reserve() / 2 - used.log);
+    }
+
     /** Returns what is left for the archive, whatever the settings ask for. */
     public long archiveLimit() {
-        return besideLog() - historyLimit();
+        long lenders = Math.min(MAX_LENDER_BYTES, Math.max(0, used.history - historyLimit()));
+        return Math.max(0, besideLog() - historyLimit() - lenders);
     }
 
     /**

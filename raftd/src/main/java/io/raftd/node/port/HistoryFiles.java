@@ -52,15 +52,22 @@ public interface HistoryFiles {
         public static final Extent NONE = new Extent(0, 0, 0, true);
     }
 
-    /** Returns how many bytes of changes the history may offer. */
-    long allowance() throws IOException;
+    Share share() throws IOException;
 
     /**
-     * Returns the most that the files take, with the older changes that only lend their values.
-     * Those come out of the {@link DiskPlan#reserve}, which is over twice as large.
+     * What the disk has for a history, in bytes.
+     *
+     * @param allowance for the changes that it offers
+     * @param capacity for those and the older ones that only lend their values
      */
-    static long withLenders(long allowance) {
-        return allowance + allowance / 2;
+    record Share(long allowance, long capacity) {
+        public static final Share LARGEST = new Share(
+                DiskPlan.MAX_HISTORY_BYTES, DiskPlan.MAX_HISTORY_BYTES + DiskPlan.MAX_LENDER_BYTES);
+
+        /** Returns a share with at least this allowance, and half as much for its lenders. */
+        public Share atLeast(long bytes) {
+            return new Share(Math.max(allowance, bytes), Math.max(capacity, bytes + bytes / 2));
+        }
     }
 
     Input open();

@@ -303,9 +303,13 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     @Override
-    public long allowance() throws IOException {
-        long limit = room.survey().refresh(directory).historyLimit();
-        // The oldest file stays until its last change is dropped.
+    public Share share() throws IOException {
+        DiskPlan plan = room.survey().refresh(directory);
+        return new Share(usable(plan.historyLimit()), usable(plan.historyCapacity()));
+    }
+
+    /** The oldest file stays until its last change is dropped. */
+    private long usable(long limit) {
         return Math.max(limit / 2, limit - fileBytes);
     }
 
@@ -383,9 +387,7 @@ public final class HistoryDirectory implements HistoryFiles {
         }
         Received sofar = received;
         long total = back + bytes.length;
-        if (sofar == null
-                || sofar.index != index
-                || total > Math.min(TAIL_BYTES, HistoryFiles.withLenders(allowance()))) {
+        if (sofar == null || sofar.index != index || !hasRoomFor(total)) {
             return false;
         }
         store(sofar.end - total, ByteBuffer.wrap(bytes));
@@ -394,6 +396,13 @@ public final class HistoryDirectory implements HistoryFiles {
         }
         received = new Received(index, sofar.end - total, sofar.end);
         return true;
+    }
+
+    /** Returns whether a received history may grow to a size, beside the node's own. */
+    private boolean hasRoomFor(long bytes) throws IOException {
+        DiskPlan plan = room.survey().refresh(directory);
+        long lenders = plan.freeBytes() > plan.reserve() / 2 ? DiskPlan.MAX_LENDER_BYTES : 0;
+        return bytes <= Math.min(TAIL_BYTES, usable(plan.historyLimit()) + lenders);
     }
 
     /** Makes what was received for the snapshot at an index durable, as its history. */
