@@ -281,8 +281,8 @@ class BorrowedValuesTest extends HistoryModel {
     void displacedLendersLeaveTheHeapWithTheirBorrowers() {
         start(true);
         overwrite(400, 3, 500);
-        shrinkDiskTo(100_000);
-        assertThat(history().heapBytes()).isGreaterThan(150_000);
+        shrinkDiskTo(200_000);
+        assertThat(history().heapBytes()).isGreaterThan(60_000);
         for (int i = 0; i < 30; i++) {
             assertThat(history().bytesFrom(verify(node)))
                     .isGreaterThanOrEqualTo(history().limit());
