@@ -2,6 +2,7 @@ package io.raftctl.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
@@ -136,6 +137,18 @@ class SnapshotRepairIT {
                         .out())
                 .startsWith("right");
         assertThat(cluster.ctl("doctor").out()).doesNotContain("DIVERGED");
+
+        await().atMost(BOUND).until(() -> Files.notExists(file));
+        Path cured = snapshotOfFollower();
+        cluster.get(follower).stop();
+        Files.writeString(cured, "rotten");
+        cluster.get(follower).start();
+        cluster.awaitAll("caught-up=" + follower);
+        assertThat(cluster.succeed(
+                                "-e", cluster.get(follower).address(), "kv", "get", "k", "--stale")
+                        .out())
+                .as("the value after a start from the archive")
+                .startsWith("right");
     }
 
     /** Rewrites a snapshot as if the entries since an earlier one had put another value. */

@@ -78,6 +78,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /** The {@code .part} file that is known to have lost nothing in a failed fsync. */
     private @Nullable String trustedPart;
 
+    /** The snapshots before this index may hold a wrong state, so they are not archived. */
+    private volatile long trustedFrom;
+
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
             DataFiles files, FormatGuard format, DiskRoom room, HistoryDirectory history) {
@@ -95,6 +98,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public void setCluster(UUID id, @Nullable Snapshot stored) {
         cluster = id;
         newest = stored;
+        // The last process may have ended in an install.
+        trustedFrom = newestIndex();
         newestFile = stored == null
                 ? null
                 : new NewestFile(stored, new FailStopFiles(files).stat(file(stored)));
@@ -436,6 +441,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             files.delete(part);
             return false;
         }
+        distrustBefore(snapshot.index());
         history.markReceived(snapshot.index());
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
@@ -449,6 +455,15 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         }
         keep(snapshot);
         return true;
+    }
+
+    /**
+     * Gives up the node's own snapshots. The leader's may be the cure for a wrong state, which a
+     * backup of the past or a fallback would otherwise bring back.
+     */
+    private void distrustBefore(long index) throws IOException {
+        trustedFrom = index;
+        ArchivedFiles.deleteSnapshots(files);
     }
 
     @Override
@@ -549,7 +564,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String newer = namePrefix(last.index() + 1);
         parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
         for (String file : gone) {
-            if (archiving && !file.endsWith(PART)) {
+            if (archiving && !file.endsWith(PART) && file.compareTo(namePrefix(trustedFrom)) > 0) {
                 ArchivedFiles.moveOrDelete(files, file, ArchivedFiles.snapshot(file));
             } else {
                 files.delete(file);
