@@ -94,9 +94,23 @@ final class ClusterChoice {
      * has not answered yet, and is not in the chosen cluster's member list.
      */
     boolean isUnexplained(Endpoint endpoint) {
-        return given.contains(endpoint)
-                && !answers.containsKey(endpoint)
-                && !hasMember(chosen, endpoint.toString());
+        return awaits(endpoint) && !hasMember(chosen, endpoint.toString());
+    }
+
+    /** Returns whether nodes of several clusters have answered at the configured endpoints. */
+    boolean isDivided() {
+        Set<ByteString> clusters = new LinkedHashSet<>();
+        for (Endpoint endpoint : given) {
+            clusters.add(
+                    answers.getOrDefault(endpoint, Welcome.getDefaultInstance()).getCluster());
+        }
+        clusters.remove(ByteString.EMPTY);
+        return clusters.size() > 1;
+    }
+
+    /** Returns whether the endpoint is configured, and has not answered yet. */
+    boolean awaits(Endpoint endpoint) {
+        return given.contains(endpoint) && !answers.containsKey(endpoint);
     }
 
     private Set<ByteString> clusters() {

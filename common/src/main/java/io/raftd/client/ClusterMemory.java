@@ -14,6 +14,18 @@ import java.util.List;
 public final class ClusterMemory {
     private ByteString cluster = ByteString.EMPTY;
     private List<Endpoint> members = List.of();
+    private boolean strict;
+
+    /**
+     * Returns a memory whose clients refuse their first write if the endpoints lead to two
+     * clusters, unless they require one. Other clients take the cluster that has all endpoints as
+     * members.
+     */
+    public static ClusterMemory strict() {
+        ClusterMemory memory = new ClusterMemory();
+        memory.strict = true;
+        return memory;
+    }
 
     /**
      * Creates a routing table for the cluster with the id {@code required}. An empty id selects the
@@ -23,6 +35,7 @@ public final class ClusterMemory {
             List<Endpoint> endpoints, ByteString required, long seed) {
         ByteString wanted = required.isEmpty() ? cluster : required;
         RoutingTable routes = new RoutingTable(endpoints, wanted, seed);
+        routes.strict(strict && required.isEmpty());
         if (wanted.equals(cluster)) {
             for (Endpoint member : members) {
                 routes.peer(member);
@@ -33,6 +46,7 @@ public final class ClusterMemory {
 
     /** Stores the table's cluster id and members, unless the table may still switch clusters. */
     synchronized void remember(RoutingTable routes) {
+        strict &= routes.isStrict();
         if (routes.isSettled() && !routes.members().isEmpty()) {
             cluster = routes.cluster();
             members = routes.members();

@@ -45,6 +45,12 @@ final class RetryingRequest implements RequestDriver {
      */
     static final long RETRY_MARGIN = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /**
+     * How long the first write of a {@link ClusterMemory#strict strict} client waits for the other
+     * handshakes. It is short, because each command pays it while a member's host is down.
+     */
+    static final long HANDSHAKE_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
+
     /** See {@link #isDeadEnd}. */
     private static final int REFUSALS_PER_CONNECTION = 3;
 
@@ -161,6 +167,9 @@ final class RetryingRequest implements RequestDriver {
         if (target == null) {
             routes.settle();
         }
+        if (isStrict()) {
+            routes.strict(false);
+        }
         result.sent();
         PeerState at = at(to);
         at.waiting = true;
@@ -263,9 +272,16 @@ final class RetryingRequest implements RequestDriver {
      * Otherwise, on a busy machine, the delay could end before the client had read any handshake.
      */
     private long clusterUndecidedUntil() {
-        return target == null && routes.isClusterUndecided()
-                ? routes.firstNamedAt() + Math.min(HEDGE_DELAY, timeout / 4)
+        if (target == null && routes.isClusterUndecided()) {
+            return routes.firstNamedAt() + Math.min(HEDGE_DELAY, timeout / 4);
+        }
+        return isStrict() && routes.awaitsEndpoints()
+                ? routes.firstNamedAt() + Math.min(HANDSHAKE_WAIT, timeout / 4)
                 : Long.MIN_VALUE;
+    }
+
+    private boolean isStrict() {
+        return policy == RetryPolicy.WRITE && target == null && routes.isStrict();
     }
 
     /**
@@ -411,7 +427,9 @@ final class RetryingRequest implements RequestDriver {
         if (barred != null && !isWaiting()) {
             endFor(barred);
         } else if (target == null && now >= clusterUndecidedUntil()) {
-            String ambiguity = routes.ambiguity();
+            String ambiguity = isStrict() && routes.division() != null
+                    ? routes.division()
+                    : routes.ambiguity();
             if (ambiguity != null) {
                 outcome = Outcome.of(ErrorCode.MISMATCH, ambiguity, List.of());
             }

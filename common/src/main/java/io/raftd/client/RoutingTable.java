@@ -36,6 +36,7 @@ final class RoutingTable {
     private final Map<Endpoint, Peer> peers = new LinkedHashMap<>();
     private final SplittableRandom random;
     private final ClusterChoice choice;
+    private boolean strict;
     private long firstNamedAt;
     private List<Endpoint> members = List.of();
 
@@ -323,6 +324,30 @@ final class RoutingTable {
         return false;
     }
 
+    /** See {@link ClusterMemory#strict}. */
+    void strict(boolean on) {
+        strict = on;
+    }
+
+    boolean isStrict() {
+        return strict;
+    }
+
+    /**
+     * Returns whether a configured endpoint is in its first handshake, after another has named a
+     * cluster.
+     */
+    boolean awaitsEndpoints() {
+        for (Peer peer : peers.values()) {
+            if (peer.state == LinkState.DIALING
+                    && peer.failures == 0
+                    && choice.awaits(peer.endpoint)) {
+                return !choice.chosen().isEmpty();
+            }
+        }
+        return false;
+    }
+
     /** Returns the time at which a node first reported a cluster. */
     long firstNamedAt() {
         return firstNamedAt;
@@ -331,10 +356,18 @@ final class RoutingTable {
     /** Returns an error message if the choice of cluster is ambiguous, otherwise null. */
     @Nullable
     String ambiguity() {
-        return choice.isAmbiguous()
-                ? "the endpoints lead to two clusters, " + choice.describe()
-                        + "; next: list the endpoints of one cluster only, or add --cluster ID"
-                : null;
+        return choice.isAmbiguous() ? twoClusters() : null;
+    }
+
+    /** Returns that message whenever the endpoints lead to two clusters, even if one fits. */
+    @Nullable
+    String division() {
+        return choice.isDivided() ? twoClusters() : null;
+    }
+
+    private String twoClusters() {
+        return "the endpoints lead to two clusters, " + choice.describe()
+                + "; next: list the endpoints of one cluster only, or add --cluster ID";
     }
 
     /** Makes the choice of cluster final. Call this before sending a request. */

@@ -113,6 +113,35 @@ class ClusterChoiceTest {
     }
 
     @Test
+    void strictClientReadsFromTheClusterThatFitsButDoesNotWrite() {
+        routes.strict(true);
+        begin(RetryPolicy.READ);
+        dials();
+        open(B, REAL, "b", "a", "b", "c");
+        send(B);
+
+        begin(RetryPolicy.WRITE);
+        assertThat(request.next(now))
+                .isEqualTo(new RequestStep.Wait(RetryingRequest.HANDSHAKE_WAIT));
+        open(C, REAL, "c", "a", "b", "c");
+        open(A, OTHER, "a", "a");
+        expectEnd(ErrorCode.MISMATCH);
+    }
+
+    @Test
+    void strictClientThatHasWrittenStaysWithItsCluster() {
+        routes.strict(true);
+        dials();
+        open(B, REAL, "b", "a", "b", "c");
+        now = RetryingRequest.HANDSHAKE_WAIT;
+        send(B);
+
+        open(A, OTHER, "a", "a");
+        begin(RetryPolicy.WRITE);
+        expectSend(B);
+    }
+
+    @Test
     void choiceIsFinalAfterTheFirstRequest() {
         dials();
         open(A, OTHER, "a", "a", "b", "c");

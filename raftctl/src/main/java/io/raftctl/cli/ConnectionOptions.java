@@ -25,7 +25,7 @@ public final class ConnectionOptions {
     private @Nullable Duration dialTimeout;
 
     /** Shared by all commands of a shell session. */
-    private ClusterMemory memory = new ClusterMemory();
+    private ClusterMemory memory = ClusterMemory.strict();
 
     private @Nullable String memoryEndpoints;
 
@@ -113,7 +113,7 @@ public final class ConnectionOptions {
     /** Makes this command use a context, as if {@code --context} had selected it. */
     public void useContext(ClusterContext context) {
         contexts.set(context);
-        memory = new ClusterMemory();
+        memory = ClusterMemory.strict();
     }
 
     /**
@@ -177,6 +177,6 @@ public final class ConnectionOptions {
     ClusterMemory memory() {
         // If a command in the shell names its own endpoints, they may belong to a different
         // cluster. Such a command must not use the shared cache.
-        return Objects.equals(endpoints, memoryEndpoints) ? memory : new ClusterMemory();
+        return Objects.equals(endpoints, memoryEndpoints) ? memory : ClusterMemory.strict();
     }
 }
