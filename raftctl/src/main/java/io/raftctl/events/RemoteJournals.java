@@ -57,7 +57,7 @@ final class RemoteJournals implements Journals {
         List<NodeEvent> found = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
-        int read = 0;
+        List<String> read = new ArrayList<>();
         for (NodeReply reply :
                 Failure.checkAdmitted(client.askAll(cursors.request(maxBytes), timeout))) {
             Outcome outcome = reply.outcome();
@@ -70,13 +70,15 @@ final class RemoteJournals implements Journals {
                 cursors.put(page.getNode(), page.getLastSeq());
             }
             if (failure.isEmpty()) {
-                read++;
+                read.add(reply.node());
             } else {
                 unread.add(new Unread(reply.node(), from.toString(), failure));
             }
         }
         timeout = laterTimeout;
-        return new Batch(found, read, unread, flaws);
+        // A node that has moved is also asked at its old address.
+        unread.removeIf(journal -> read.contains(journal.node()));
+        return new Batch(found, read.size(), unread, flaws);
     }
 
     /**

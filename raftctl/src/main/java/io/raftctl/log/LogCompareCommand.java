@@ -8,6 +8,8 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
 
 import java.nio.file.Path;
@@ -85,10 +87,17 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
                 : probe.tryView(ClusterProbe.MAX_LAG, timeout);
         List<String> running = new ArrayList<>();
         for (NodeView node : view.nodes()) {
-            if (node.isReachable()) {
+            Status status = node.status();
+            if (status == null) {
+                globals().say(node.name() + " is unreachable: " + node.error());
+            } else if (node.isDamaged()) {
+                globals().say(node.name() + " is damaged, and is left out: " + status.getDamage());
+            } else if (view.clusterId() == null
+                    || status.getCluster().equals(Uuids.bytes(view.clusterId()))) {
                 running.add(node.name());
             } else {
-                globals().say(node.name() + " is unreachable: " + node.error());
+                globals()
+                        .say(node.name() + " at " + node.address() + " has no log of this cluster");
             }
         }
         return running;

@@ -118,6 +118,19 @@ class AutopilotIT {
     }
 
     @Test
+    @Tag("gate")
+    void logsAreComparedWithoutDamagedAndEmptyNodes() throws IOException {
+        cluster.found(3);
+        cluster.wipe("n2");
+        cluster.damage("n3", random);
+        cluster.supervise();
+        cluster.awaitReady();
+
+        assertThat(cluster.succeed("log", "compare").err())
+                .contains("n3 is damaged", "has no log of this cluster");
+    }
+
+    @Test
     void withAMajorityWipedTheDoctorLeadsToRecovery() throws IOException {
         cluster.found(3);
         cluster.wipe("n1");

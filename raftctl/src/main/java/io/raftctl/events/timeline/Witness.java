@@ -37,6 +37,9 @@ final class Witness {
     private final Map<Kind, NavigableMap<Long, Trouble>> troublesByEnd = new EnumMap<>(Kind.class);
     private long memberSinceMs = Long.MAX_VALUE;
 
+    /** Whether a voter and a learner have shared the node's id, from each time on. */
+    private final NavigableMap<Long, Boolean> sharesId = new TreeMap<>();
+
     /** A time in which the node was of no use. A crash is dated from the last event before it. */
     record Trouble(Kind kind, long fromMs, long toMs) {}
 
@@ -95,6 +98,11 @@ final class Witness {
         if (e.term() > 0 || e.is(EventType.CONFIG_CHANGED)) {
             memberSinceMs = Math.min(memberSinceMs, e.timeMs());
         }
+        if (e.is(EventType.CONFIG_CHANGED)) {
+            sharesId.put(
+                    e.timeMs(),
+                    e.texts("voters").contains(node) && e.texts("learners").contains(node));
+        }
         Kind disk = e.says("kind", "stalled")
                 ? Kind.DISK_STALLED
                 : e.says("kind", "no_space") ? Kind.DISK_FULL : null;
@@ -138,9 +146,15 @@ final class Witness {
         return e.node().equals(node) && events.get(0).seq() <= e.seq() && e.seq() <= last().seq();
     }
 
-    /** Returns whether the stretch has events from before and from after this time. */
+    /**
+     * Returns whether the stretch has events from before and from after this time. The journal of a
+     * learner says nothing about the voter that it is to replace.
+     */
     boolean covers(long timeMs) {
-        return memberSinceMs <= timeMs && timeMs <= last().timeMs();
+        Map.Entry<Long, Boolean> shared = sharesId.floorEntry(timeMs);
+        return memberSinceMs <= timeMs
+                && timeMs <= last().timeMs()
+                && (shared == null || !shared.getValue());
     }
 
     /**
