@@ -3,11 +3,14 @@ package io.raftctl.cluster;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.names.MemberState;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +94,8 @@ public final class MemberLookup {
         }
         return view.members().stream()
                 .flatMap(peer -> Stream.ofNullable(peer.status()))
-                .flatMap(status -> status.getElsewhereList().stream())
+                .flatMap(status -> status.getElsewhereList().stream()
+                        .filter(caller -> !status.getInPlaceList().contains(caller.getDisk())))
                 .filter(caller -> caller.getNode().equals(member.id())
                         && caller.getDisk().size() == Uuids.BYTES
                         && String.valueOf(Uuids.uuid(caller.getDisk())).equals(member.diskId()))
@@ -109,7 +113,8 @@ public final class MemberLookup {
                                         && node.isReachable()
                                         && (node.membership() != NodeView.Membership.NONE
                                                 || node.address().equals(member.address())
-                                                        && !isNeighbour(view, node)));
+                                                        && !isNeighbour(view, node)
+                                                        && !seeksAnotherCluster(view, node)));
     }
 
     /**
@@ -121,6 +126,25 @@ public final class MemberLookup {
                 && status.getVotersCount() > 1
                 && view.clusterId() != null
                 && !status.getCluster().equals(Uuids.bytes(view.clusterId()));
+    }
+
+    /**
+     * Returns whether an empty node's own options lead it to found or join another cluster. It may
+     * be a neighbour's, whatever its id and its address.
+     */
+    public static boolean seeksAnotherCluster(ClusterView view, NodeView node) {
+        Status status = node.status();
+        if (status == null || view.clusterId() == null || node.isDamaged()) {
+            return false;
+        }
+        boolean seeks = status.getSeedDisksCount() > 0 || MemberState.FORMING.is(status.getState());
+        return seeks
+                && Stream.concat(
+                                view.members().stream().map(NodeView::diskId),
+                                view.removed().stream().map(ClusterView.Removed::diskId))
+                        .filter(Objects::nonNull)
+                        .map(disk -> Uuids.bytes(UUID.fromString(disk)))
+                        .noneMatch(status.getSeedDisksList()::contains);
     }
 
     /** Returns the member's id, with the start of its disk id if another member has that id too. */

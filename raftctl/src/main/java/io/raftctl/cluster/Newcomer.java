@@ -28,7 +28,10 @@ public record Newcomer(String id, String diskId, String address, long stateLimit
                 joiner.getMaxStateBytes());
     }
 
-    /** Returns those that have answered, and those that only members know of. */
+    /**
+     * Returns those that have answered, and those that only members know of. None of them seeks
+     * another cluster.
+     */
     public static List<Newcomer> all(ClusterView view) {
         Map<String, Newcomer> byDisk = new LinkedHashMap<>();
         for (NodeView node : view.nodes()) {
@@ -49,6 +52,9 @@ public record Newcomer(String id, String diskId, String address, long stateLimit
         view.joiners().stream()
                 .map(Newcomer::of)
                 .forEach(each -> byDisk.putIfAbsent(each.diskId, each));
+        view.nodes().stream()
+                .filter(node -> MemberLookup.seeksAnotherCluster(view, node))
+                .forEach(node -> byDisk.remove(node.diskId()));
         return List.copyOf(byDisk.values());
     }
 

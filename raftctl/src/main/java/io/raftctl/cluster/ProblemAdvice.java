@@ -93,7 +93,8 @@ record ProblemAdvice(
                         Step.note("below feature level 4, the heap limits it too:")
                                 .command("feature-level", "raise"));
             case OTHER_CLUSTER ->
-                List.of(Step.of("stop that node, or remove its address from your endpoints"));
+                List.of(Step.of(
+                        "remove its address from your endpoints; stop it only if it is yours"));
             case LOW_DISK -> node == null ? List.of() : lowDisk(node);
         };
     }

@@ -87,7 +87,7 @@ final class ConfigurationCheck implements DoctorCheck {
                         FindingCode.OTHER_CONFIGURATION,
                         member.name(),
                         member.name() + what,
-                        Step.run("-e", member.node().address(), "member", "list"))
+                        Step.run("-e", member.node().actualAddress(), "member", "list"))
                 .with("configIndex", member.status().getConfigIndex())
                 .with("leaderConfigIndex", Objects.requireNonNull(facts.now().configIndex()))
                 .with(

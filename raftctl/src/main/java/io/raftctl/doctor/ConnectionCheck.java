@@ -60,7 +60,7 @@ final class ConnectionCheck implements DoctorCheck {
                         FindingCode.NO_CONNECTION,
                         ends(link),
                         link.reason().message(),
-                        Step.run("-e", link.from().address(), "status", "-o", "wide"))
+                        Step.run("-e", link.from().actualAddress(), "status", "-o", "wide"))
                 .advising(new MemberAdvice(view).link(link))
                 .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
                 .with("from", link.from().name())

@@ -85,7 +85,7 @@ final class LeadershipCheck implements DoctorCheck {
                             name,
                             name + " still claims to lead term " + status.getTerm() + ", but "
                                     + actualLeader,
-                            Step.run("-e", member.node().address(), "health", "--local"))
+                            Step.run("-e", member.node().actualAddress(), "health", "--local"))
                     .first(Step.deed(Deed.MEND_LINK, "check the network of " + name, name))
                     .explained(name + " cannot commit any write.");
         } else if (status.getTerm() != leader.getTerm()) {
@@ -99,7 +99,7 @@ final class LeadershipCheck implements DoctorCheck {
                     FindingCode.KNOWS_NO_LEADER,
                     name,
                     name + " has no leader, but " + actualLeader,
-                    Step.run("-e", member.node().address(), "health", "--local"));
+                    Step.run("-e", member.node().actualAddress(), "health", "--local"));
         }
         return finding == null
                 ? null

@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cluster.MemberAdvice;
+import io.raftctl.cluster.MemberLookup;
 import io.raftctl.cluster.Newcomer;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
@@ -38,15 +39,25 @@ final class NonMemberCheck implements DoctorCheck {
         String name = nonMember.name();
         String address = nonMember.node().address();
         if (isRemoved(facts, nonMember)) {
+            NodeView successor = facts.now().member(name);
+            Step step = successor != null
+                            && !successor.isReachable()
+                            && successor.address().equals(address)
+                    ? Step.deed(
+                            Deed.START_EMPTY,
+                            "this is an old disk: mount the current one, or restart " + name
+                                    + " empty",
+                            name)
+                    : Step.deed(
+                            Deed.STOP,
+                            "stop raftd at " + address + "; you can then delete its data directory",
+                            name);
             return Finding.of(
                             FindingCode.REMOVED_ANSWERS,
                             name,
                             name + " was removed from the cluster, but is still running",
                             Step.run("-e", address, "health", "--local"))
-                    .advising(List.of(Step.deed(
-                            Deed.STOP,
-                            "stop raftd at " + address + "; you can then delete its data directory",
-                            name)));
+                    .advising(List.of(step));
         }
         if (nonMember.node().isDamaged()) {
             return Finding.of(
@@ -76,6 +87,9 @@ final class NonMemberCheck implements DoctorCheck {
         if (view.clusterId() == null) {
             return waiting(nonMember);
         }
+        if (MemberLookup.seeksAnotherCluster(view, nonMember.node())) {
+            return stranger(view, nonMember);
+        }
         String name = nonMember.name();
         List<Step> steps = new MemberAdvice(view)
                 .join(new Newcomer(
@@ -96,6 +110,21 @@ final class NonMemberCheck implements DoctorCheck {
         return plain.code() == FindingCode.FORMING || plain.next().equals(next)
                 ? plain
                 : Finding.of(plain.code(), name, plain.message(), next).advising(steps);
+    }
+
+    private static Finding stranger(ClusterView view, Answer nonMember) {
+        String address = nonMember.node().address();
+        Finding finding = MemberState.FORMING.is(nonMember.status().getState())
+                ? waiting(nonMember)
+                : Finding.of(
+                        FindingCode.WAITING,
+                        nonMember.name(),
+                        nonMember.name() + " at " + address
+                                + " is empty, and has not asked to join this cluster",
+                        Step.run("-e", address, "status"));
+        NodeView leader = view.leaderNode();
+        return finding.advising(List.of(Step.of("only if it belongs here: restart it with --join "
+                + (leader == null ? "HOST:PORT" : leader.address()))));
     }
 
     /** Until its removal is committed, the cluster may still need a node and its data. */

@@ -72,7 +72,7 @@ final class ReplicationCheck implements DoctorCheck {
                         member.name(),
                         member.name() + " last answered the leader " + Phrases.duration(contact)
                                 + " ago",
-                        Step.run("-e", member.address(), "status", "-o", "wide"))
+                        Step.run("-e", member.actualAddress(), "status", "-o", "wide"))
                 .first(Step.of("check the load on " + member.name() + " and its network"))
                 .with("lastContactBeforeMs", contactBefore)
                 .with("lastContactMs", contact)
@@ -149,7 +149,7 @@ final class ReplicationCheck implements DoctorCheck {
                         FindingCode.TRANSFER_STALLED,
                         member.name(),
                         member.name() + " has received no snapshot data for " + elapsed,
-                        Step.run("-e", member.address(), "status", "-o", "wide"))
+                        Step.run("-e", member.actualAddress(), "status", "-o", "wide"))
                 .first(Step.of("check the disk and the network of " + member.name()))
                 .with("doneBytes", transfer.doneBytes())
                 .with("totalBytes", transfer.totalBytes())

@@ -23,6 +23,7 @@ import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,29 +47,59 @@ record JoiningNode(Endpoint address, Status status) {
     static JoiningNode at(String id, Endpoint address, ClusterView view, Globals globals) {
         Status reported = isBehindTunnel(view) ? reported(view, address) : null;
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
+        Outcome outcome = ask(address, reported == null ? timeout : BRIEFLY, globals);
+        if (reported != null && outcome.code() == ErrorCode.UNREACHABLE) {
+            return new JoiningNode(address, reported);
+        }
+        if (outcome.code() == ErrorCode.DENIED) {
+            throw Failure.of(outcome);
+        }
+        if (!outcome.ok()) {
+            List<String> causes = outcome.causes().stream()
+                    .filter(cause -> cause.endpoint().equals(address))
+                    .map(cause -> cause.cause())
+                    .toList();
+            throw new Failure(outcome.code(), id + " does not answer at " + address)
+                    .withDetails(causes.isEmpty() ? List.of(outcome.message()) : causes)
+                    .withNext(toReach(id, address, view));
+        }
+        return new JoiningNode(address, outcome.response().getStatus());
+    }
+
+    private static boolean advertises(String id, Endpoint address, ClusterView view) {
+        return view.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .anyMatch(status -> status.getNode().equals(id)
+                        && status.getAddress().equals(address.toString()));
+    }
+
+    private static Step toReach(String id, Endpoint address, ClusterView view) {
+        return advertises(id, address, view)
+                ? Step.of("check the network, or restart " + id + " with the right --advertise")
+                : Step.deed(
+                        Deed.START,
+                        "start raftd there; if it is still starting, add --timeout 30s",
+                        id);
+    }
+
+    /**
+     * Returns whether a running node is wrong to advertise an address at which it has not answered.
+     * That shows only if this machine reaches the other members at theirs.
+     */
+    static boolean advertisesWrongly(
+            String id, Endpoint address, ClusterView view, Globals globals) {
+        return advertises(id, address, view)
+                && view.members().stream()
+                        .filter(member -> member.isReachable() && !member.name().equals(id))
+                        .map(member -> Endpoint.parse(member.actualAddress()))
+                        .allMatch(other -> ask(other, BRIEFLY, globals).ok())
+                && !isBehindTunnel(view);
+    }
+
+    private static Outcome ask(Endpoint address, Duration timeout, Globals globals) {
         ClientOptions reach = globals.clients().reach(List.of(address), timeout);
         try (ClusterClient client = globals.machine().connect(reach, null, new ClusterMemory())) {
-            Outcome outcome =
-                    client.ask(address.toString(), QUERY, reported == null ? timeout : BRIEFLY);
-            if (reported != null && outcome.code() == ErrorCode.UNREACHABLE) {
-                return new JoiningNode(address, reported);
-            }
-            if (outcome.code() == ErrorCode.DENIED) {
-                throw Failure.of(outcome);
-            }
-            if (!outcome.ok()) {
-                List<String> causes = outcome.causes().stream()
-                        .filter(cause -> cause.endpoint().equals(address))
-                        .map(cause -> cause.cause())
-                        .toList();
-                throw new Failure(outcome.code(), id + " does not answer at " + address)
-                        .withDetails(causes.isEmpty() ? List.of(outcome.message()) : causes)
-                        .withNext(Step.deed(
-                                Deed.START,
-                                "start raftd there; if it is still starting, add --timeout 30s",
-                                id));
-            }
-            return new JoiningNode(address, outcome.response().getStatus());
+            return client.ask(address.toString(), QUERY, timeout);
         }
     }
 

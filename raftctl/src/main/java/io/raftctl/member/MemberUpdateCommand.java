@@ -37,7 +37,8 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                 "The command connects to the new address first, and fails if a"
                         + " different node answers there. If nothing answers at the new address,"
                         + " the command still makes the change, provided that the other voters"
-                        + " form a quorum without this member.",
+                        + " form a quorum without this member. But if the member runs and"
+                        + " advertises that address, the change needs --force.",
                 "If all members have moved, they cannot find each other, so there is no"
                         + " leader. In that case, start all members, pass their new addresses"
                         + " with -e, and run this command once for each member. The first update"
@@ -154,6 +155,10 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         try {
             joining = JoiningNode.at(node.name(), address, view, globals());
         } catch (Failure e) {
+            if (!options.isForced()
+                    && JoiningNode.advertisesWrongly(node.name(), address, view, globals())) {
+                throw e;
+            }
             if (!globals().format().isJson()) {
                 globals().say(e.getMessage() + ", so it counts as down");
             }

@@ -53,7 +53,7 @@ final class SupervisedCluster extends LiveCluster implements ProcessCluster {
         return node;
     }
 
-    private Path pki(String holder) {
+    Path pki(String holder) {
         return directory().resolve("pki").resolve(holder);
     }
 

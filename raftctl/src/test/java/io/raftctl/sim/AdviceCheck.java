@@ -37,6 +37,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                                             && random.withProbability(0.3))
                             && objects(finding, "steps").stream().anyMatch(AdviceCheck::acts))
                     .toList();
+            correctAddresses(doctor);
             boolean goesOn = true;
             if (doctor.exit() == ErrorCode.UNREACHABLE.exit()
                     || doctor.objects("findings").stream()
@@ -63,6 +64,19 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 return false;
             }
             pause(random.below(2 * SECOND));
+        }
+    }
+
+    /** No deed names this step, so the operator goes by the text. */
+    private void correctAddresses(Workstation.Result result) {
+        for (SimNode node : truth.world().nodes()) {
+            String said = result.json().toString();
+            String restart = "restart " + node.id() + " with ";
+            if (said.contains(restart + "the right --advertise")
+                    || said.contains(restart + "--advertise " + node.address())
+                            && random.withProbability(0.3)) {
+                truth.troubles().advertise(node, null);
+            }
         }
     }
 
@@ -115,6 +129,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                         .noneMatch(code -> code.exit() == result.exit()),
                 "Advice is refused: %s",
                 result);
+        correctAddresses(result);
         return result.exit() == 0;
     }
 
@@ -129,7 +144,10 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
             switch (deed) {
                 case START -> start(node);
 
-                case START_EMPTY -> truth.troubles().startEmpty(node);
+                case START_EMPTY -> {
+                    node.commandLine().join(truth.addressesOfVoters());
+                    truth.troubles().startEmpty(node);
+                }
                 case STOP -> node.kill();
                 case REBUILD_LOG -> {
                     node.kill();
@@ -150,10 +168,16 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 case SET_CLOCK -> node.wallOffset(0);
                 case RECOVER -> throw new IllegalArgumentException("a recovery ends the run");
             }
-            done |= node.isUp() || deed != Deed.START;
+            done |= deed != Deed.START || node.isUp() && !isEmpty(node);
         }
         pause(SECOND / 10);
         return done;
+    }
+
+    private static boolean isEmpty(SimNode node) {
+        return node.status() != null
+                && node.status().cluster() == null
+                && !node.damage().isDamaged();
     }
 
     /** The advice says that the alarm ends an hour after the node has a sound snapshot. */
@@ -166,7 +190,9 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
 
     /** Starts a node, with the memory, the space and the log that its own errors ask for. */
     private void start(SimNode node) {
-        if (node.isPaused()) {
+        if (node.isPaused() && random.withProbability(0.5)) {
+            node.resume();
+        } else if (node.isPaused()) {
             node.kill();
         }
         if (node.isUp() || truth.troubles().isDestroyed(node)) {

@@ -95,12 +95,6 @@ final class Downtime {
         return from <= slowUntil + NOTICE_MS && to >= slowFrom;
     }
 
-    boolean areLinked(SimNode one, SimNode other) {
-        return truth.troubles().links().stream()
-                .noneMatch(link ->
-                        one != other && link.cut() && link.touches(one) && link.touches(other));
-    }
-
     private static boolean hasBadDisk(SimNode node) {
         return node.isDiskHung() || node.diskLatency() > SimNode.DISK_LATENCY;
     }
@@ -190,7 +184,7 @@ final class Downtime {
                 period.troubled.add(node);
             }
             for (SimNode other : world.nodes()) {
-                if (other != node && (moved.contains(node) || !areLinked(node, other))) {
+                if (other != node && (moved.contains(node) || !truth.areLinked(node, other))) {
                     period.apart.add(Set.of(node, other));
                 }
             }
@@ -236,6 +230,6 @@ final class Downtime {
     private boolean follows(SimNode node, SimNode leader) {
         return truth.answers(node)
                 && status(leader).self().equals(status(node).leader())
-                && areLinked(node, leader);
+                && truth.areLinked(node, leader);
     }
 }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
+import io.raftd.sim.DiskFaults;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -14,11 +15,13 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * One seed of a cluster among neighbours, and among people who make mistakes. It may have grown
- * from one node, and all, some or none of its nodes have the autopilot. After each mishap, the
- * doctor must lead it back to health with all its sound members.
+ * from one node, and all, some or none of its nodes have the autopilot. Some mishaps come with a
+ * further trouble. The doctor must lead it back to health with all its sound members, or to
+ * recovery if the quorum is gone.
  */
 final class MistakenRun {
     private static final int ROUNDS = 2;
@@ -33,8 +36,21 @@ final class MistakenRun {
         FIREWALL,
         SUCCESSOR,
         DAMAGE,
-        LONG_ABSENCE
+        LONG_ABSENCE,
+        OUTDATED_SEEDS,
+        OLD_VOLUME,
+        FROZEN_VOTER,
+        DELETED_FILES,
+        DELETED_DIRECTORY
     }
+
+    /** The mishaps that cost a replica. */
+    private static final Set<Mishap> LOSSES = EnumSet.of(
+            Mishap.SUCCESSOR,
+            Mishap.OUTDATED_SEEDS,
+            Mishap.OLD_VOLUME,
+            Mishap.FROZEN_VOTER,
+            Mishap.DELETED_DIRECTORY);
 
     private final Simulator world;
     private final SeededRandom random;
@@ -45,7 +61,10 @@ final class MistakenRun {
     private final AdviceCheck advice;
     private final int size;
     private final double autopilots;
+    private final HarmCheck harm;
     private int machinesInUse;
+    private boolean troubled;
+    private boolean recovered;
 
     MistakenRun(long seed, int lines) {
         random = new SeededRandom(seed).fork("mistaken");
@@ -53,7 +72,10 @@ final class MistakenRun {
         machinesInUse = random.pick(List.of(1, 1, 2, size, size));
         autopilots = random.pick(List.of(0.0, 0.7, 1.0));
         world = Simulator.operated(
-                OperatedRun.plan(seed, size + ROUNDS, random), machinesInUse, autopilots, lines);
+                OperatedRun.plan(seed, size + ROUNDS + 1, random),
+                machinesInUse,
+                autopilots,
+                lines);
         troubles = new Troubles(world);
         truth = new Truth(world, troubles);
         writer = new Writer(world);
@@ -61,6 +83,7 @@ final class MistakenRun {
             throw new AssertionError("nobody restarts " + id);
         });
         advice = new AdviceCheck(truth, writer, raftctl, random.fork("advice"));
+        harm = HarmCheck.watch(truth);
         world.observe(MistakenRun::checkAddresses);
     }
 
@@ -69,7 +92,7 @@ final class MistakenRun {
         Set<Mishap> seen = EnumSet.noneOf(Mishap.class);
         world.guarded(() -> {
             grow();
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round < ROUNDS && !recovered; round++) {
                 Mishap mishap = random.pick(List.of(Mishap.values()));
                 seen.add(mishap);
                 survive(mishap);
@@ -95,6 +118,7 @@ final class MistakenRun {
         SimNode node =
                 truth.machine(random.withProbability(0.3) ? voters.get(0) : random.pick(voters));
         world.timeline().add(node.id(), "mishap: " + mishap);
+        troubled = false;
         switch (mishap) {
             case NEIGHBOUR -> giveAddressToANeighbour(node);
             case COPIED_ID -> startTwin(node);
@@ -106,19 +130,47 @@ final class MistakenRun {
             }
             case DAMAGE -> troubles.strike(Troubles.Kind.DAMAGE, node);
             case LONG_ABSENCE -> returnFarBehind(node);
+            case OUTDATED_SEEDS -> wipeAfterAMove(node);
+            case OLD_VOLUME -> mountOldVolume(node);
+            case FROZEN_VOTER -> wakeAfterReplacement(node);
+            case DELETED_FILES -> deleteFiles(node);
+            case DELETED_DIRECTORY -> deleteDirectory(node);
         }
-        mend();
+        if (!troubled) {
+            mendWithMore();
+        }
         for (Member voter : voters) {
             Violation.unless(
-                    truth.committed().isVoter(voter.replica())
-                            || troubles.isScrapped(truth.machine(voter)),
+                    troubled
+                            || LOSSES.contains(mishap) && truth.machine(voter) == node
+                            || truth.committed().isVoter(voter.replica()),
                     "Help does harm: the sound %s has lost its vote",
                     voter);
         }
     }
 
+    /** Follows the doctor, often after one more trouble. */
+    private void mendWithMore() {
+        troubled = random.withProbability(0.4);
+        if (troubled) {
+            troubles.strike(
+                    random.pick(List.of(Troubles.Kind.values())),
+                    truth.machine(random.pick(truth.voters().stream()
+                            .filter(voter -> truth.answers(voter.replica()))
+                            .toList())));
+        }
+        mend();
+    }
+
     private void mend() {
-        Violation.unless(advice.mend(), "Advice leads to recovery");
+        recovered = !advice.mend();
+        if (recovered) {
+            Violation.unless(troubled, "Advice leads to recovery");
+            new RecoveryCheck(truth, raftctl).check();
+        } else {
+            troubles.mendAll();
+            troubles.awaitSteady();
+        }
     }
 
     /** The node of a new cluster that gets the address often has the old member's id too. */
@@ -126,11 +178,20 @@ final class MistakenRun {
         String address = node.address();
         troubles.strike(Troubles.Kind.CRASH, node);
         troubles.moveAway(List.of(node));
+        // An empty node whose seeds lead only to the neighbour is right to join that.
+        List<String> seeds = new ArrayList<>(truth.addressesOfVoters());
+        seeds.add(address);
+        world.nodes().forEach(each -> each.commandLine().join(seeds));
         int founders = Math.max(2 + random.below(2), node.endpoint() + 1);
         List<String> addresses = troubles.newAddresses(world.size());
         addresses.set(
                 random.withProbability(0.7) ? node.endpoint() : random.below(founders), address);
         Simulator neighbour = world.neighbour(addresses, founders, autopilots);
+        if (random.withProbability(0.5)) {
+            // The doctor meets the stranger while that is still empty.
+            requireNonNull(neighbour.nodeAt(address)).startIfDown();
+            mend();
+        }
         for (SimNode founder : neighbour.nodes().subList(0, founders)) {
             world.events().after(random.below(SETTLING / 2), founder::startIfDown);
         }
@@ -138,32 +199,29 @@ final class MistakenRun {
         Violation.unless(
                 new Writer(neighbour).commitsWithin(10 * SECOND) && writer.commitsWithin(SECOND),
                 "Clusters do not stay apart: one hinders the other");
-        mend();
+        mendWithMore();
         neighbour.nodes().forEach(SimNode::kill);
     }
 
     private void startTwin(SimNode node) {
         SimNode twin = world.neighbour(troubles.newAddresses(world.size()), 0, autopilots)
                 .node(node.id());
+        twin.commandLine().join(world.founders().seeds());
         twin.startIfDown();
         raftctl.addEndpoint(twin.address());
         pause(random.below(SETTLING));
         mend();
+        // Once the member fails, nothing tells its twin from its successor.
         twin.kill();
     }
 
     private void advertiseWrongly(SimNode node) {
-        node.restartAdvertising(Orders.TYPO);
+        troubles.advertise(node, Orders.TYPO);
         if (random.withProbability(0.5)) {
             troubles.strike(
                     random.pick(List.of(Troubles.Kind.ISOLATION, Troubles.Kind.CUT_LINK)), node);
         }
         pause(SETTLING);
-        mend();
-        // No doctor sees the links to machines that are not in use yet.
-        troubles.mendLinks(List.of(node));
-        node.restartAdvertising(null);
-        pause(Troubles.GRACE);
     }
 
     private static void checkAddresses(SimNode node, Event event) {
@@ -224,6 +282,68 @@ final class MistakenRun {
         mend();
         health = raftctl.run("health", "--local", "-e", node.address());
         Violation.unless(health.exit() == 0, "The verdict faults a sound node: %s", health);
+    }
+
+    /** The node's list names addresses that some or all members have left. */
+    private void wipeAfterAMove(SimNode node) {
+        troubles.moveAway(truth.voters().stream()
+                .map(truth::machine)
+                .filter(voter -> voter != node && random.withProbability(0.8))
+                .toList());
+        troubles.changed();
+        mend();
+        troubles.strike(Troubles.Kind.WIPE, node);
+    }
+
+    /** The replaced replica starts again, perhaps where only some members have heard of that. */
+    private void mountOldVolume(SimNode node) {
+        node.losePower();
+        SortedMap<String, byte[]> old = node.files().image();
+        troubles.strike(Troubles.Kind.WIPE, node);
+        mend();
+        node.losePower();
+        SortedMap<String, byte[]> current = node.files().image();
+        node.mount(old);
+        troubles.strike(
+                random.pick(List.of(Troubles.Kind.CUT_LINK, Troubles.Kind.ISOLATION)), node);
+        checkUnhindered();
+        if (random.withProbability(0.5)) {
+            node.mount(current);
+            troubles.changed();
+        } else {
+            mend();
+        }
+    }
+
+    private void wakeAfterReplacement(SimNode node) {
+        troubles.strike(Troubles.Kind.PAUSE, node);
+        SimNode successor = world.nodes().get(machinesInUse++);
+        troubles.startEmpty(successor);
+        troubles.awaitSteady();
+        harm.excusing(() ->
+                raftctl.run("member", "replace", node.id(), successor.id(), successor.address()));
+        node.resume();
+        checkUnhindered();
+    }
+
+    private void checkUnhindered() {
+        pause(Troubles.GRACE);
+        Violation.unless(writer.commitsWithin(SECOND), "A replaced voter hinders the cluster");
+    }
+
+    private void deleteFiles(SimNode node) {
+        for (Member voter : truth.voters()) {
+            if (truth.machine(voter) == node || random.withProbability(0.5)) {
+                DiskFaults.cleanUp(truth.machine(voter), random);
+            }
+        }
+        pause(Troubles.GRACE);
+    }
+
+    private void deleteDirectory(SimNode node) {
+        node.files().image().keySet().forEach(node.files()::vanish);
+        troubles.changed();
+        mend();
     }
 
     private void addVoter(SimNode node) {

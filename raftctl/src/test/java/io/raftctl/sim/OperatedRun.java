@@ -34,6 +34,7 @@ final class OperatedRun {
     private final VerdictCheck verdicts;
     private final AdviceCheck advice;
     private final StoryCheck story;
+    private final HarmCheck harm;
     private int troublesLeft = MAX_TROUBLES;
 
     /** The command in which the next change of configuration may bring a trouble. */
@@ -56,6 +57,7 @@ final class OperatedRun {
         verdicts = new VerdictCheck(truth, writer, commands.raftctl(), random.fork("verdicts"));
         advice = new AdviceCheck(truth, writer, commands.raftctl(), random.fork("advice"));
         story = new StoryCheck(truth, commands.raftctl());
+        harm = HarmCheck.watch(truth);
         world.observe(this::strikeInChange);
     }
 
@@ -93,17 +95,21 @@ final class OperatedRun {
                 verdicts.check();
             }
             for (int i = 1 + random.below(2); i > 0; i--) {
-                command();
+                harm.excusing(this::command);
             }
             if (random.withProbability(0.5)) {
                 verdicts.check();
             }
-            if (advice.mend() && random.withProbability(0.3)) {
+            boolean mended = advice.mend();
+            if (mended && random.withProbability(0.3)) {
                 troublesLeft = 0;
                 pause(2 * SECOND);
-                command();
+                harm.excusing(this::command);
             }
             story.check();
+            if (!mended) {
+                new RecoveryCheck(truth, commands.raftctl()).check();
+            }
         });
         return troubles.seen();
     }

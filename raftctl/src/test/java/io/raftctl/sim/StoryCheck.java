@@ -58,7 +58,7 @@ final class StoryCheck {
                 && truth.troubles().links().stream().allMatch(link -> link.touches(leader))
                 && ElectionInvariants.isMajority(
                         truth.committed(),
-                        voter -> !downtime.areLinked(leader, world.node(voter.node())));
+                        voter -> !truth.areLinked(leader, world.node(voter.node())));
     }
 
     void check() {

@@ -8,6 +8,7 @@ import io.raftd.node.StateBudget;
 import io.raftd.raft.model.Event;
 import io.raftd.sim.DiskFaults;
 import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimFiles;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Breaks the machines and links of a simulated cluster. Each trouble lasts until it is mended. */
 final class Troubles {
@@ -27,6 +29,7 @@ final class Troubles {
         CRASH,
         DESTRUCTION,
         PAUSE,
+        FREEZE,
         ONE_WAY_LINK,
         CUT_LINK,
         ISOLATION,
@@ -102,7 +105,7 @@ final class Troubles {
                 .toList());
         world.timeline().add(node.id(), "trouble: " + kind + " (with " + other.id() + ")");
         seen.add(kind);
-        changedAt = world.events().now();
+        changed();
         switch (kind) {
             case CRASH -> {
                 if (random.withProbability(0.5)) {
@@ -113,6 +116,7 @@ final class Troubles {
             }
             case DESTRUCTION -> destroy(node);
             case PAUSE -> node.pause();
+            case FREEZE -> freeze();
             case ONE_WAY_LINK -> cut(node, other);
             case CUT_LINK -> {
                 cut(node, other);
@@ -139,8 +143,39 @@ final class Troubles {
         }
     }
 
+    /** Notes a fault, for which raftctl has its time of grace. */
+    void changed() {
+        changedAt = Math.max(changedAt, world.events().now());
+    }
+
+    /** Ends the troubles that a healthy cluster can still have. */
+    void mendAll() {
+        for (SimNode node : world.nodes()) {
+            mendLinks(List.of(node));
+            node.hangDisk(false);
+            node.resetDisk();
+            node.files().setFree(SimFiles.AMPLE_SPACE);
+            if (node.hasSmallHeap() || !node.commandLine().advertised().equals(node.address())) {
+                node.heap(null);
+                advertise(node, null);
+            }
+        }
+    }
+
     private List<SimNode> running() {
         return world.nodes().stream().filter(SimNode::isUp).toList();
+    }
+
+    /** Halts some nodes for a while. As they wake, they read the messages that have waited. */
+    private void freeze() {
+        for (SimNode node : running()) {
+            if (random.withProbability(0.6)) {
+                long time = random.between(SECOND, 8 * SECOND);
+                changedAt = Math.max(changedAt, world.events().now() + time);
+                node.pause();
+                world.events().after(time, node::resume);
+            }
+        }
     }
 
     private void destroy(SimNode node) {
@@ -170,6 +205,7 @@ final class Troubles {
 
     /** Cuts the link to the other machine (1), the one from it (2), or both (3). */
     void obstruct(SimNode node, SimNode other, int directions) {
+        changed();
         if ((directions & 1) != 0) {
             cut(node, other);
         }
@@ -246,6 +282,13 @@ final class Troubles {
         if (ran) {
             node.startIfDown();
         }
+    }
+
+    /** Restarts a node with this {@code --advertise}, or with none. */
+    void advertise(SimNode node, @Nullable String address) {
+        changed();
+        node.commandLine().advertise(address);
+        restartAt(node, node.address());
     }
 
     void startEmpty(SimNode node) {

@@ -66,6 +66,10 @@ record Truth(Simulator world, Troubles troubles) {
                 .toList();
     }
 
+    List<String> addressesOfVoters() {
+        return voters().stream().map(voter -> machine(voter).address()).toList();
+    }
+
     /** A node that waits for the rebuild of its log answers raftctl, but no other node. */
     boolean answers(SimNode node) {
         return !node.damage().isDamaged()
@@ -83,6 +87,7 @@ record Truth(Simulator world, Troubles troubles) {
     boolean hasFailed(Member member) {
         SimNode node = machine(member);
         return !answers(member.replica())
+                || hasLostFiles(node)
                 || node.isDiskHung()
                 || requireNonNull(node.status()).alarms().full();
     }
@@ -92,6 +97,7 @@ record Truth(Simulator world, Troubles troubles) {
         return answers(node)
                 && !node.isDiskHung()
                 && !isSlow(node)
+                && !hasLostFiles(node)
                 && !node.files().isFull()
                 && !node.hasSmallHeap()
                 && !node.damage().isWithoutLog();
@@ -113,8 +119,18 @@ record Truth(Simulator world, Troubles troubles) {
                         .anyMatch(member -> machine(member) == node && !isSound(member));
     }
 
+    boolean areLinked(SimNode one, SimNode other) {
+        return troubles.links().stream()
+                .noneMatch(link ->
+                        one != other && link.cut() && link.touches(one) && link.touches(other));
+    }
+
     boolean isSound() {
         return troubles.links().isEmpty() && committed().members().stream().allMatch(this::isSound);
+    }
+
+    private static boolean hasLostFiles(SimNode running) {
+        return requireNonNull(running.status()).alarms().lostFiles().isBeyondRepair();
     }
 
     private static boolean isSlow(SimNode node) {

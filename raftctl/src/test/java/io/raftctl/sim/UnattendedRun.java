@@ -45,6 +45,7 @@ final class UnattendedRun {
         troubles = new Troubles(world);
         truth = new Truth(world, troubles);
         writer = new Writer(world);
+        HarmCheck.watch(truth);
         raftctl = new Workstation(world, id -> {
             throw new AssertionError("nobody restarts " + id);
         });
@@ -80,6 +81,7 @@ final class UnattendedRun {
             Violation.unless(
                     !new AdviceCheck(truth, writer, raftctl, random).mend(),
                     "The doctor does not lead to recovery");
+            new RecoveryCheck(truth, raftctl).check();
         });
     }
 
@@ -93,7 +95,7 @@ final class UnattendedRun {
             for (SimNode node : victims) {
                 // A node that has lost its data and its address has only the seeds to go by.
                 boolean moves = random.withProbability(0.3);
-                if (!moves || world.updatesSeeds() && random.withProbability(0.5)) {
+                if (!moves || world.founders().updateSeeds() && random.withProbability(0.5)) {
                     Troubles.Kind loss = random.pick(LOSSES);
                     boolean stranded = loss == Troubles.Kind.WIPE && !isAnySeedAMember(victims);
                     troubles.strike(stranded ? Troubles.Kind.DAMAGE : loss, node);
@@ -112,13 +114,13 @@ final class UnattendedRun {
         return world.nodes().subList(0, voters).stream()
                 .filter(node -> !except.contains(node))
                 .map(SimNode::address)
-                .anyMatch(world.seeds()::contains);
+                .anyMatch(world.founders().seeds()::contains);
     }
 
     /** The nodes find each other at the addresses that they have swapped, or by their new seeds. */
     private void moveAll() {
         List<SimNode> all = victims(voters);
-        if (world.updatesSeeds() && random.withProbability(0.5)) {
+        if (world.founders().updateSeeds() && random.withProbability(0.5)) {
             troubles.moveAway(all);
         } else {
             troubles.rotate(all);

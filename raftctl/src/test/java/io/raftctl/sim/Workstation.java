@@ -127,6 +127,17 @@ final class Workstation extends Machine {
 
     private Result run(List<String> words, long patience, String directory) {
         world.timeline().add("", "$ raftctl " + String.join(" ", words));
+        Result result = execute(words, patience, directory);
+        world.timeline().add("", result.toString());
+        return result;
+    }
+
+    /** Keeps a command out of the timeline, because its paths and ids differ from run to run. */
+    Result runUnrecorded(List<String> words) {
+        return execute(words, PATIENCE, DIRECTORY);
+    }
+
+    private Result execute(List<String> words, long patience, String directory) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
@@ -159,15 +170,13 @@ final class Workstation extends Machine {
         String printed = (out.size() > 0 ? out : err).toString(UTF_8).replace(directory, DIRECTORY);
         Violation.unless(
                 printed.isEmpty() || printed.startsWith("{"), "%s prints %s", words, printed);
-        Result result = new Result(
+        return new Result(
                 words,
                 exit,
                 printed.isEmpty()
                         ? new JsonObject()
                         : JsonParser.parseString(printed).getAsJsonObject(),
                 startedAt);
-        world.timeline().add("", result.toString());
-        return result;
     }
 
     private void pass(long until, BooleanSupplier done) {

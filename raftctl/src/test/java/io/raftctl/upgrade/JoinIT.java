@@ -13,14 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests that a node of the current release can join a cluster of the oldest release, and vice
- * versa. The cluster's log has been compacted, so the joining node must install a snapshot. That
- * node then becomes leader and sends a snapshot to a third node. Finally the test removes the new
- * leader from the cluster.
+ * Tests that a node of the current release can join a cluster of the oldest or the last release,
+ * and vice versa. The cluster's log has been compacted, so the joining node must install a
+ * snapshot. That node then becomes leader and sends a snapshot to a third node. Finally the test
+ * removes the new leader from the cluster.
  */
 @Tag("upgrade")
 class JoinIT {
     private static final int REMOVED = 68;
+    private static final Release LAST = Release.ofLevel(4);
 
     /** Slightly more entries than the log retains after compaction. */
     private static final int MORE_THAN_KEPT = 11_000;
@@ -32,6 +33,19 @@ class JoinIT {
 
     @RegisterExtension
     final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout(), OPTIONS);
+
+    @RegisterExtension
+    final OperatedCluster last = new OperatedCluster(LAST.checkout(), OPTIONS);
+
+    @Test
+    void newNodeJoinsClusterOfTheLastRelease() {
+        join(last, LAST, Release.CURRENT);
+    }
+
+    @Test
+    void nodeOfTheLastReleaseJoinsNewCluster() {
+        join(today, Release.CURRENT, LAST);
+    }
 
     @Test
     void newNodeJoinsOldCluster() {

@@ -20,6 +20,7 @@ import io.raftd.transport.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -195,6 +196,16 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     @Override
     public List<Member> elsewhere() {
         return links.elsewhere();
+    }
+
+    @Override
+    public List<Member> connections() {
+        return links.connections();
+    }
+
+    @Override
+    public List<UUID> seedDisks() {
+        return links.seedDisks();
     }
 
     @Override

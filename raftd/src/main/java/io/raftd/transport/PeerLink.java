@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ final class PeerLink implements ForwardingLink {
     private boolean closed;
     private boolean dirty;
     private boolean refused;
+    private @Nullable UUID disk;
     private int failures;
     private int unanswered;
     private int peerLevel;
@@ -156,6 +158,12 @@ final class PeerLink implements ForwardingLink {
     /** Returns whether the link is connected and has completed its handshake. */
     boolean isReady() {
         return ready != null;
+    }
+
+    /** Returns the disk id that the other node last named in a handshake, or null. */
+    @Nullable
+    UUID disk() {
+        return disk;
     }
 
     /** Returns whether the other node has ever refused this link. */
@@ -507,6 +515,7 @@ final class PeerLink implements ForwardingLink {
                 lose(String.valueOf(outdated.getMessage()));
                 return;
             }
+            disk = welcome.getDisk().size() == Uuids.BYTES ? Uuids.uuid(welcome.getDisk()) : null;
             ready = channel;
             reset = false;
             problem = null;

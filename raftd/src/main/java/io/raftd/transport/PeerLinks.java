@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -178,6 +179,15 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return joinLinks.stream().allMatch(PeerLink::hasFailed)
                 ? joinLinks.stream().map(PeerLink::address).toList()
                 : List.of();
+    }
+
+    @Override
+    public List<UUID> seedDisks() {
+        return Stream.concat(
+                        joinLinks.stream(), bootstrapLinks.values().stream().map(each -> each.link))
+                .flatMap(link -> Stream.ofNullable(link.disk()))
+                .distinct()
+                .toList();
     }
 
     Joiners joiners() {

@@ -7,6 +7,7 @@ import io.raftd.raft.model.ReplicaId;
 
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** A transport that also describes its connections, for a node's status. */
 public interface PeerNetwork extends Transport {
@@ -15,6 +16,9 @@ public interface PeerNetwork extends Transport {
 
     /** Returns the peers that announce another address than the configuration has. */
     List<Member> elsewhere();
+
+    /** Returns the disk ids of the nodes that have answered this one's search for a cluster. */
+    List<UUID> seedDisks();
 
     Map<ReplicaId, Long> roundTripsUs();
 

@@ -224,6 +224,8 @@ class RequestDispatcherTest {
                         "repair_stuck",
                         "repair_needs_compaction",
                         "overdue_entries",
+                        "in_place",
+                        "seed_disks",
                         "state_limited_by",
                         "autopilot",
                         "autopilot_tasks",

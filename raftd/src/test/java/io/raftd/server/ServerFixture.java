@@ -292,6 +292,16 @@ final class ServerFixture {
         }
 
         @Override
+        public List<Member> connections() {
+            return elsewhere();
+        }
+
+        @Override
+        public List<UUID> seedDisks() {
+            return List.of();
+        }
+
+        @Override
         public long wallTimeMs() {
             return System.currentTimeMillis();
         }

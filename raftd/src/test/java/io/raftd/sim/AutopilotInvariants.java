@@ -80,7 +80,7 @@ final class AutopilotInvariants {
             return;
         }
         Violation.unless(
-                leader.hasAutopilot(),
+                leader.commandLine().hasAutopilot(),
                 "Autopilot: %s lacks it, but changes %s to %s",
                 leader.id(),
                 before,
@@ -105,7 +105,8 @@ final class AutopilotInvariants {
     private void check(Member member, boolean promoted, Configuration before, NodeStatus leader) {
         String id = member.replica().node();
         SimNode node = world.node(id);
-        Violation.unless(node.hasAutopilot(), "Autopilot: %s lacks it, but is changed", id);
+        Violation.unless(
+                node.commandLine().hasAutopilot(), "Autopilot: %s lacks it, but is changed", id);
         Violation.unless(
                 !promoted
                         || !learnersByChoice.contains(id)

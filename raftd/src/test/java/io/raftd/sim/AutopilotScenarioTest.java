@@ -247,11 +247,11 @@ class AutopilotScenarioTest {
     @Test
     @Case("S57/admission")
     void bothTheNodeAndTheLeaderMustHaveIt() {
-        spare.autopilot(false);
+        spare.commandLine().autopilot(false);
         spare.start();
         world.run(MINUTE);
         for (SimNode node : world.nodes()) {
-            node.autopilot(node == spare);
+            node.commandLine().autopilot(node == spare);
             restart(node);
         }
         world.run(MINUTE);

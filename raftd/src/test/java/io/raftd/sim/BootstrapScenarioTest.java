@@ -59,7 +59,7 @@ class BootstrapScenarioTest {
         world.nodes().forEach(SimNode::startIfDown);
         world.run(40 * SECOND);
         SimNode founder = world.node("n1");
-        founder.keepCommandLine();
+        founder.commandLine().keepBootstrap();
         founder.loseDisk();
         world.run(40 * SECOND);
         assertThat(status(founder).cluster()).isEqualTo(status(world.node("n2")).cluster());

@@ -221,6 +221,21 @@ public final class DiskFaults {
         node.damage().startDamaged(good);
     }
 
+    /** Deletes or cuts files under a running node, as a clean-up job does. */
+    public static void cleanUp(SimNode node, SeededRandom random) {
+        double share = random.pick(List.of(0.2, 1.0));
+        for (String file : node.files().image().keySet()) {
+            if (file.matches(".*[.](log|snap)|hardstate|commit") && random.withProbability(share)) {
+                node.note("loses " + file);
+                if (random.withProbability(0.5)) {
+                    node.files().vanish(file);
+                } else {
+                    node.files().cut(file, random.pick(List.of(0.0, 0.5, 0.999)));
+                }
+            }
+        }
+    }
+
     /** A byte range of a file. {@code to} is exclusive. */
     private record ByteRange(String file, int from, int to) {}
 

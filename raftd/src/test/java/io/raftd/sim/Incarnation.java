@@ -128,7 +128,7 @@ final class Incarnation implements NodeHost {
     private StoredData.Options storageOptions() {
         return new StoredData.Options(
                 machine.id(),
-                machine.hasAutopilot(),
+                machine.commandLine().hasAutopilot(),
                 world.storageOptions(),
                 ServiceBounds.STORE,
                 world.coordination().history().options(machine, thread("flush")),
@@ -150,15 +150,15 @@ final class Incarnation implements NodeHost {
 
     private NodeSetup setup() {
         NodeOptions options = new NodeOptions(
-                machine.advertised(),
-                machine.bootstrap(),
+                machine.commandLine().advertised(),
+                machine.commandLine().bootstrap(),
                 world.settings(),
                 world.plan().sizes().inbox(),
                 world.plan().snapshots(),
                 machine.capabilities(),
                 machine.budget(),
-                machine.hasAutopilot(),
-                world.seeds());
+                machine.commandLine().hasAutopilot(),
+                machine.commandLine().seeds());
         return new NodeSetup(
                 options,
                 machine.priority(),

@@ -81,7 +81,7 @@ class LostFilesScenarioTest {
             for (int step = 0; step < 40; step++) {
                 cluster.nodes().forEach(node -> offerWrite(cluster, node));
                 if (random.withProbability(0.15)) {
-                    damage(random.pick(cluster.nodes()), random);
+                    DiskFaults.cleanUp(random.pick(cluster.nodes()), random);
                 }
                 cluster.run(random.exponential(random.pick(List.of(1L, 150L)) * MILLISECOND));
             }
@@ -98,20 +98,6 @@ class LostFilesScenarioTest {
         byte[] put = CommandCodec.encode(
                 new Proposal(cluster.stamp(node), new Command.Put(new byte[1], VALUE)));
         node.offer(new Input.Propose(put, MixedReleases.OLD, new CapturedReply<>()));
-    }
-
-    private static void damage(SimNode node, SeededRandom random) {
-        double share = random.pick(List.of(0.2, 1.0));
-        for (String file : files(node, ".*[.](log|snap)|hardstate|commit")) {
-            if (random.withProbability(share)) {
-                node.note("loses " + file);
-                if (random.withProbability(0.5)) {
-                    node.files().vanish(file);
-                } else {
-                    node.files().cut(file, random.pick(List.of(0.0, 0.5, 0.999)));
-                }
-            }
-        }
     }
 
     @Case("S60")

@@ -54,7 +54,7 @@ final class NonMemberMessages {
      * reply can be delivered.
      */
     private static BootstrapMessage greeting(FaultInstance fault, ReplicaId stranger) {
-        String address = fault.world().bootstrap().get(0).address();
+        String address = fault.world().founders().list().get(0).address();
         List<String> list = List.of(stranger.node() + "=" + address);
         return new BootstrapMessage.Greeting(stranger, address, null, list, List.of(stranger));
     }

@@ -319,7 +319,7 @@ public final class SimFiles implements DataFiles {
     }
 
     /** Durably deletes a file, as another program would. */
-    void vanish(String file) {
+    public void vanish(String file) {
         names.remove(file);
         durableNames.remove(file);
     }

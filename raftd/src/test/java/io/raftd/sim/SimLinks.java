@@ -168,7 +168,7 @@ final class SimLinks {
             if (isOpen(peer)
                     && link.silentTicks == 0
                     && (!health.equals(link.reported)
-                            || isDue && world.node(peer.node()).hasAutopilot()
+                            || isDue && world.node(peer.node()).commandLine().hasAutopilot()
                             || hasFault && world.leader() == world.node(peer.node()))) {
                 link.reported = health;
                 requireNonNull(link.open)
@@ -191,7 +191,7 @@ final class SimLinks {
         SimNode peer = world.node(link.peer.node());
         return peer.isUp()
                 && !peer.isPaused()
-                && peer.advertised().equals(link.announced)
+                && peer.commandLine().advertised().equals(link.announced)
                 && requireNonNull(peer.process()).recovered().self().equals(link.peer)
                 && requireNonNull(peer.process())
                         .wire()
@@ -252,7 +252,7 @@ final class SimLinks {
             link.problem = null;
             owner.met(link.peer, there.capabilities());
             link.open.met(self, machine.capabilities());
-            link.open.wire().links().calledBy(self, machine.advertised());
+            link.open.wire().links().calledBy(self, machine.commandLine().advertised());
             link.reported = null;
             reportHealth();
         }

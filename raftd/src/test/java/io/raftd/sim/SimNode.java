@@ -15,6 +15,7 @@ import io.raftd.server.MemoryJournal;
 import io.raftd.storage.Identity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ public final class SimNode {
     private final NodeOptions.Listed listed;
     private final SeededRandom random;
     private final SimFiles files;
+    private final SimCommandLine commandLine;
     private SimDamage damage;
     private SimClock clock = new SimClock(0, 0);
     private double drift;
@@ -55,11 +57,9 @@ public final class SimNode {
     private int release = MixedReleases.NEW;
 
     private String address;
-    private @Nullable String advertised;
-    private boolean keepsCommandLine;
+
     private @Nullable StateBudget smallHeap;
     private boolean diskHung;
-    private boolean autopilot;
 
     private MemoryJournal journal = new MemoryJournal();
     private @Nullable NodeStatus lastStatus;
@@ -71,6 +71,7 @@ public final class SimNode {
         this.endpoint = endpoint;
         this.listed = listed;
         this.address = listed.address();
+        this.commandLine = new SimCommandLine(world, this);
         this.random = world.random().fork(listed.node());
         this.files = new SimFiles(random.fork("files"), world.crashPoints());
         damage = new SimDamage(world, this, files);
@@ -84,20 +85,8 @@ public final class SimNode {
         return address;
     }
 
-    String advertised() {
-        return advertised == null ? address : advertised;
-    }
-
-    /** Restarts the process with this {@code --advertise}, or with none. */
-    public void restartAdvertising(@Nullable String next) {
-        kill();
-        advertised = next;
-        start();
-    }
-
-    /** Leaves {@code --bootstrap} in place, although the doctor warns of it. */
-    void keepCommandLine() {
-        keepsCommandLine = true;
+    public SimCommandLine commandLine() {
+        return commandLine;
     }
 
     /** Kills the process, and gives the next one another address. */
@@ -105,30 +94,6 @@ public final class SimNode {
         kill();
         note("moves to " + next);
         address = next;
-    }
-
-    /**
-     * An operator leaves {@code --bootstrap} in place, unless that would found a second cluster, of
-     * which the doctor warns.
-     */
-    List<NodeOptions.Listed> bootstrap() {
-        boolean founds = world.bootstrap().contains(new NodeOptions.Listed(id(), address))
-                && (!joined
-                        || keepsCommandLine
-                        || world.keepsBootstrap()
-                                && world.bootstrap().stream()
-                                        .anyMatch(other ->
-                                                !world.node(other.node()).isLost()));
-        return founds || !world.isOperated() ? world.bootstrap() : List.of();
-    }
-
-    /** Gives later processes {@code --autopilot}. */
-    public void autopilot(boolean on) {
-        autopilot = on;
-    }
-
-    public boolean hasAutopilot() {
-        return autopilot;
     }
 
     /** Sets the limit on the state for later processes. Null stands for the cluster's usual one. */
@@ -294,6 +259,15 @@ public final class SimNode {
         lost = true;
         retired = false;
         whenLost.run();
+        start();
+    }
+
+    /** Restarts the node on a volume that it had before. */
+    public void mount(SortedMap<String, byte[]> volume) {
+        kill();
+        note("gets another volume");
+        files.replace(volume);
+        retired = false;
         start();
     }
 
@@ -520,7 +494,7 @@ public final class SimNode {
     }
 
     /** Resumes a paused process or a suspended machine. */
-    void resume() {
+    public void resume() {
         if (paused) {
             note("goes on");
             paused = false;

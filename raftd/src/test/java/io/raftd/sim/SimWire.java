@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class SimWire implements PeerNetwork {
     private final Simulator world;
     private final SimNode from;
+    private final List<String> seeds;
     private final List<Runnable> unflushed = new ArrayList<>();
     /**
      * The replicas that have sent a message here. The real transport would know their addresses.
@@ -49,6 +52,7 @@ final class SimWire implements PeerNetwork {
         this.links = links;
         this.world = world;
         this.from = from;
+        seeds = from.commandLine().seeds();
     }
 
     SimLinks links() {
@@ -186,6 +190,19 @@ final class SimWire implements PeerNetwork {
     @Override
     public List<Member> elsewhere() {
         return links == null ? List.of() : links.elsewhere();
+    }
+
+    @Override
+    public List<UUID> seedDisks() {
+        return seeds.stream()
+                .filter(address -> !address.equals(from.address()))
+                .flatMap(address -> Stream.ofNullable(world.nodeAt(address)))
+                .filter(seed -> !world.nodes().contains(seed)
+                        || !world.network().isCut(from.endpoint(), seed.endpoint()))
+                .flatMap(seed -> Stream.ofNullable(seed.status()))
+                .map(status -> status.self().disk())
+                .distinct()
+                .toList();
     }
 
     /** The simulator does not time its links. */

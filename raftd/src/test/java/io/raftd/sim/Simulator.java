@@ -40,7 +40,7 @@ public final class Simulator {
     private final EventTrace timeline;
     private final Invariants invariants;
     private final SimNetwork network;
-    private final List<Listed> bootstrap = new ArrayList<>();
+    private final Founders founders;
     private final List<SimNode> nodes = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
     private final Workload workload;
@@ -56,8 +56,7 @@ public final class Simulator {
     private StateBudget state = StateBudget.UNLIMITED;
     private final boolean operated;
     private final List<BiConsumer<SimNode, Event>> observers = new ArrayList<>();
-    private boolean keepsBootstrap;
-    private boolean updatesSeeds;
+
     private boolean faulty;
     private boolean working;
 
@@ -80,50 +79,21 @@ public final class Simulator {
     public static Simulator operated(SimPlan plan, int founders, double autopilots, int lines) {
         Simulator world =
                 new Simulator(plan, new Neighbourhood(lines), firstAddresses(plan), founders, true);
-        world.drawCommandLines(autopilots);
+        world.founders.drawCommandLines(autopilots);
         world.nodes.subList(0, founders).forEach(SimNode::start);
         return world;
     }
 
-    /**
-     * Adds a cluster with the same node ids to the network, and starts none of its nodes. If it has
-     * no founders, they try to join the first cluster.
-     */
+    /** Adds a cluster with the same node ids to the network, and starts none of its nodes. */
     public Simulator neighbour(List<String> addresses, int founders, double autopilots) {
         Simulator other = new Simulator(plan, neighbourhood, addresses, founders, true);
-        other.drawCommandLines(autopilots);
+        other.founders.drawCommandLines(autopilots);
         return other;
-    }
-
-    private void drawCommandLines(double autopilots) {
-        SeededRandom commandLines = random.fork("command lines");
-        keepsBootstrap = autopilots > 0 || commandLines.withProbability(0.5);
-        updatesSeeds = commandLines.withProbability(0.5);
-        nodes.forEach(node -> node.autopilot(commandLines.withProbability(autopilots)));
     }
 
     private static List<String> firstAddresses(SimPlan plan) {
         return IntStream.range(0, plan.nodes())
                 .mapToObj(i -> "127.0.0.1:" + (FIRST_PORT + i))
-                .toList();
-    }
-
-    boolean keepsBootstrap() {
-        return keepsBootstrap;
-    }
-
-    /** Returns whether the command lines have the nodes' current addresses, and not their first. */
-    public boolean updatesSeeds() {
-        return updatesSeeds;
-    }
-
-    /** Returns the addresses at which a node without data looks for the cluster. */
-    public List<String> seeds() {
-        if (bootstrap.isEmpty()) {
-            return neighbourhood.first().seeds();
-        }
-        return bootstrap.stream()
-                .map(listed -> updatesSeeds ? node(listed.node()).address() : listed.address())
                 .toList();
     }
 
@@ -156,6 +126,7 @@ public final class Simulator {
         workload = new Workload(random.fork("workload"));
         releases = new MixedReleases(plan.faults().contains(Fault.DOWNGRADE), nodes);
         operator = new SimOperator(this, random.fork("operator"));
+        List<Listed> bootstrap = new ArrayList<>();
         for (int i = 0; i < plan.nodes(); i++) {
             bootstrap.add(new Listed("n" + (i + 1), addresses.get(i)));
         }
@@ -166,7 +137,7 @@ public final class Simulator {
             node.clock(new SimClock(clocks.bits() >> 2, drift));
             nodes.add(node);
         }
-        bootstrap.subList(founders, plan.nodes()).clear();
+        this.founders = new Founders(this, bootstrap.subList(0, founders));
         for (int i = 0; i < plan.clients(); i++) {
             SeededRandom own = random.fork("client " + i);
             clients.add(new SimClient(this, plan.nodes() + i, own, workload::next, plan.think()));
@@ -254,8 +225,8 @@ public final class Simulator {
         return crashPoints;
     }
 
-    List<Listed> bootstrap() {
-        return bootstrap;
+    public Founders founders() {
+        return founders;
     }
 
     Settings settings() {

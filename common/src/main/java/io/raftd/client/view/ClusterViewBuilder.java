@@ -265,6 +265,10 @@ final class ClusterViewBuilder {
         if (there != null && there.contact().relay() == null) {
             return there.status() != null && there.status().getDisk().equals(member.getDisk());
         }
+        if (own.stream().anyMatch(peer -> peer.getInPlaceList().contains(member.getDisk()))) {
+            return true;
+        }
+        // Nodes before 1.2.0 do not say at which address they are connected.
         return Endpoint.areApart(answer.address(), status.getAddress())
                 && own.stream().anyMatch(peer -> !peer.equals(status) && isConnected(peer, member));
     }

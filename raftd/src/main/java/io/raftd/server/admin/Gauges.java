@@ -10,6 +10,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,14 @@ public interface Gauges {
      * configuration. Each returned {@link Member} holds the announced address.
      */
     List<Member> elsewhere();
+
+    /**
+     * Returns the peers at the addresses at which this node reaches them, or that they announce.
+     */
+    List<Member> connections();
+
+    /** Returns the disk ids of the nodes that have answered this one's search for a cluster. */
+    List<UUID> seedDisks();
 
     /** Returns the nodes without a cluster that are connected to this node. */
     List<Joiner> joiners();

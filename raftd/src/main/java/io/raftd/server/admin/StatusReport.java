@@ -121,6 +121,8 @@ public final class StatusReport {
                 .setDigestIndex(now.machine().digestIndex());
         if (now.cluster() != null) {
             status.setCluster(Uuids.bytes(now.cluster()));
+        } else {
+            gauges.seedDisks().forEach(found -> status.addSeedDisks(Uuids.bytes(found)));
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
@@ -140,11 +142,21 @@ public final class StatusReport {
         }
         addAlarms(status, now);
         addLifecycle(status, now);
-        gauges.elsewhere()
-                .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
+        addElsewhere(status, now);
         return ClientResponse.of(Response.newBuilder()
                 .setStatus(status)
                 .setClusterTimeMs(now.machine().clusterTimeMs()));
+    }
+
+    private void addElsewhere(Status.Builder status, NodeStatus now) {
+        Configuration c = now.membership().configuration();
+        for (Member peer : gauges.elsewhere()) {
+            status.addElsewhere(ClientResponse.member(peer, isVoter(now, peer)));
+            Member stored = c == null ? null : c.member(peer.replica());
+            if (stored != null && gauges.connections().contains(stored)) {
+                status.addInPlace(Uuids.bytes(peer.replica().disk()));
+            }
+        }
     }
 
     private static void addLifecycle(Status.Builder status, NodeStatus now) {

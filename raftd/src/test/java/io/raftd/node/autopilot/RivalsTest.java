@@ -30,6 +30,7 @@ class RivalsTest {
     private static final int SILENCE_TICKS = (int) (Rules.SILENCE_MS / Discovery.TICK_MS);
 
     private final Applicants applicants = new Applicants();
+    private boolean claimed;
     private Configuration configuration =
             Configuration.of(List.of(LEADER, OTHER, OLD)).atLevel(4);
 
@@ -82,6 +83,32 @@ class RivalsTest {
     }
 
     @Test
+    void clusterOfOneGrowsOnlyAfterASilence() {
+        configuration = Configuration.of(List.of(LEADER)).atLevel(4);
+
+        for (int i = 1; i < SILENCE_TICKS; i++) {
+            assertThat(tick(EMPTY, Condition.EMPTY, null))
+                    .extracting(Task::change)
+                    .isNull();
+        }
+        assertThat(tick(EMPTY, Condition.EMPTY, null))
+                .extracting(Task::change)
+                .isInstanceOf(MembershipChange.Admit.class);
+    }
+
+    @Test
+    void leaderThatAnotherClusterClaimsAdmitsNobody() {
+        configuration = Configuration.of(List.of(LEADER)).atLevel(4);
+        claimed = true;
+
+        for (int i = 0; i < 2 * SILENCE_TICKS; i++) {
+            assertThat(tick(EMPTY, Condition.EMPTY, null))
+                    .extracting(Task::state)
+                    .isEqualTo(TaskState.BLOCKED);
+        }
+    }
+
+    @Test
     void secondNameOfAMemberIsNoMove() {
         assertThat(tick(COPY, Condition.LED, Sign.OWN_CONNECTION)).isNull();
     }
@@ -118,7 +145,7 @@ class RivalsTest {
                 .filter(each -> each.node().equals(node))
                 .findFirst()
                 .orElseThrow();
-        return new Rules(LEADER.replica(), configuration, 0, new Capacity(0, 1), connected, false)
+        return new Rules(LEADER.replica(), configuration, 0, new Capacity(0, 1), connected, claimed)
                 .next(applicant);
     }
 

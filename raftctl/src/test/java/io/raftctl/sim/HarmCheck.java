@@ -1,0 +1,104 @@
+package io.raftctl.sim;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.node.NodeStatus;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Member;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
+import io.raftd.sim.Violation;
+import java.util.List;
+
+/**
+ * Checks that help does no harm: no change of members by the autopilot or by advice removes a sound
+ * member, or lowers the number of failures that the cluster survives.
+ */
+final class HarmCheck {
+    private final Truth truth;
+    private final Simulator world;
+    private boolean excused;
+
+    private HarmCheck(Truth truth) {
+        this.truth = truth;
+        world = truth.world();
+    }
+
+    static HarmCheck watch(Truth truth) {
+        HarmCheck harm = new HarmCheck(truth);
+        truth.world().observe(harm::check);
+        return harm;
+    }
+
+    /** Runs what the operator does unadvised, which may weaken the cluster on purpose. */
+    void excusing(Runnable commands) {
+        excused = true;
+        commands.run();
+        excused = false;
+    }
+
+    private void check(SimNode node, Event event) {
+        NodeStatus status = node.status();
+        if (event instanceof Event.ConfigurationChanged changed
+                && !excused
+                && status != null
+                && status.role() == Event.RoleName.LEADER
+                && status.term() == event.term()
+                && truth.troubles().wereSteadyAt(world.events().now())) {
+            check(requireNonNull(status.membership().configuration()), changed.configuration());
+        }
+    }
+
+    private void check(Configuration before, Configuration after) {
+        if (before.isJoint()) {
+            return;
+        }
+        for (Member member : before.members()) {
+            boolean stays = after.isLastingVoter(member.replica())
+                    || !before.isVoter(member.replica()) && after.member(member.replica()) != null;
+            Violation.unless(
+                    stays
+                            || !truth.answers(member.replica())
+                            || !truth.isSound(truth.machine(member)),
+                    "Help does harm: the sound %s loses its place",
+                    member);
+        }
+        int had = margin(before.current().voters());
+        int has = margin(after.current().voters());
+        Violation.unless(
+                has >= had,
+                "Help does harm: the cluster survives %d failures instead of %d with %s",
+                has,
+                had,
+                after);
+    }
+
+    /** Returns how many of the voters may fail, whichever they are, or -1 if nothing commits. */
+    private int margin(List<Member> voters) {
+        List<SimNode> working = voters.stream()
+                .filter(voter -> !truth.hasFailed(voter))
+                .map(truth::machine)
+                .toList();
+        return margin(working, voters.size() / 2 + 1);
+    }
+
+    private int margin(List<SimNode> working, int quorum) {
+        if (working.stream()
+                .noneMatch(leader -> working.stream()
+                                .filter(voter -> truth.areLinked(leader, voter))
+                                .count()
+                        >= quorum)) {
+            return -1;
+        }
+        return 1
+                + working.stream()
+                        .mapToInt(victim -> margin(
+                                working.stream()
+                                        .filter(voter -> voter != victim)
+                                        .toList(),
+                                quorum))
+                        .min()
+                        .orElseThrow();
+    }
+}

@@ -1,0 +1,94 @@
+package io.raftctl.sim;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.gson.JsonObject;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Violation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Runs the real {@code recover} on copies of the surviving directories. It must accept what the
+ * doctor has advised, found just one cluster, and keep all that it says it keeps.
+ */
+record RecoveryCheck(Truth truth, Workstation raftctl) {
+    void check() {
+        truth.world().nodes().forEach(SimNode::kill);
+        List<SimNode> survivors = truth.world().nodes().stream()
+                .filter(node -> node.lastStatus() != null && !truth.troubles().isDestroyed(node))
+                .toList();
+        Map<String, byte[]> files = new TreeMap<>();
+        survivors.forEach(node -> node.files()
+                .image()
+                .forEach((name, bytes) -> files.put(node.id() + "/" + name, bytes)));
+        try (ExportedDirectory copies = new ExportedDirectory(files)) {
+            recover(survivors, Path.of(copies.path()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void recover(List<SimNode> survivors, Path root) throws IOException {
+        String file = root.resolve("plan").toString();
+        List<String> words = new ArrayList<>(List.of("recover", "plan", "--plan", file));
+        for (SimNode node : survivors) {
+            Workstation.Result survey = raftctl.runUnrecorded(List.of(
+                    "recover", "survey", "--data-dir", root.resolve(node.id()).toString()));
+            if (!survey.json().has("error")) {
+                words.add(Files.writeString(
+                                root.resolve(node.id() + ".survey"),
+                                survey.json().toString())
+                        .toString());
+            }
+        }
+        Workstation.Result plan = raftctl.runUnrecorded(words);
+        long applied = survivors.stream()
+                .filter(node -> truth.member(node) != null
+                        && !node.damage().isDamaged()
+                        && !node.damage().isWithoutLog())
+                .map(node -> requireNonNull(node.lastStatus()).log())
+                .mapToLong(log -> Math.min(log.appliedIndex(), log.durableIndex()))
+                .max()
+                .orElse(0);
+        Violation.unless(plan.exit() == 0 || applied == 0, "Advice is refused: %s", plan);
+        if (plan.exit() == 0) {
+            apply(
+                    plan,
+                    file,
+                    plan.json().get("mayHaveLost").getAsBoolean()
+                            ? applied
+                            : truth.world().invariants().committedIndex());
+        }
+    }
+
+    private void apply(Workstation.Result plan, String file, long promised) {
+        List<String> intact = new ArrayList<>();
+        for (JsonObject survivor : plan.objects("survivors")) {
+            String directory = Workstation.text(survivor, "dataDir");
+            Workstation.Result applied = raftctl.runUnrecorded(
+                    List.of("recover", "apply", file, "--data-dir", directory));
+            Violation.unless(applied.exit() == 0, "Advice is refused: %s", applied);
+            Violation.unless(
+                    applied.json().get("index").getAsLong() >= promised,
+                    "Recovery loses entry %d: %s",
+                    promised,
+                    plan);
+            if (raftctl.runUnrecorded(List.of("log", "verify", "--data-dir", directory))
+                            .exit()
+                    == 0) {
+                intact.add(directory);
+            }
+        }
+        Violation.unless(
+                intact.size() == 1,
+                "Recovery does not leave just one directory that can start: %s",
+                intact);
+    }
+}
