@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.diagnosis.Findings;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
@@ -104,7 +105,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             public void text(TextPage page) {
                 ClusterSummary summary = ClusterSummary.of(view);
                 page.line(summary.tone(), summary.word(), summary.afterWord());
-                ClusterProblems.causes(view).forEach(problem -> page.line(problem.brief()));
+                new Findings(view).causes().forEach(cause -> cause.summary().forEach(page::line));
                 PlainPasswords.notes(view).forEach(note -> page.line("note: " + note));
             }
 

@@ -3,6 +3,7 @@ package io.raftctl.cluster;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
@@ -25,25 +26,17 @@ final class StallWatch {
 
     private record Position(ByteString disk, long matchIndex) {}
 
-    /** Returns whether the member has received entries that it has not acknowledged. */
-    static boolean hasUnstoredEntries(NodeView node) {
-        return node.isUp()
-                && node.status() != null
-                && node.progress() != null
-                && node.progress().lagEntries() > 0
-                && node.status().getLastIndex() > node.progress().matchIndex();
-    }
-
     /** Returns whether the member may have stalled, and the view does not say yet. */
     static boolean isInDoubt(ClusterView view, NodeView node) {
-        return hasUnstoredEntries(node)
+        return MemberLookup.hasUnstoredEntries(node)
                 && view.pace(node).equals(PeerStatus.Pace.getDefaultInstance());
     }
 
     /** Takes the next poll and its view, and returns the poll with the stalls. */
     List<Sighting> observe(List<Sighting> poll, ClusterView view, long now) {
         List<Position> held = view.members().stream()
-                .filter(node -> hasUnstoredEntries(node) && view.pace(node).getLimitMs() == 0)
+                .filter(node ->
+                        MemberLookup.hasUnstoredEntries(node) && view.pace(node).getLimitMs() == 0)
                 .map(node -> new Position(
                         requireNonNull(node.status()).getDisk(),
                         requireNonNull(node.progress()).matchIndex()))

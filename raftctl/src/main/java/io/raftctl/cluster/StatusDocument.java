@@ -1,6 +1,11 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.diagnosis.Cause;
+import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.MemberAdvice;
+import io.raftctl.diagnosis.Newcomer;
+import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -58,6 +63,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         page.table(
                 columns(),
                 view.nodes().stream()
+                        .filter(node ->
+                                page.style().wide() || !Newcomer.standsIn(node.diskId(), view))
                         .sorted(Comparator.comparing(NodeView::name))
                         .toList());
         if (page.style().headers() && view.health() != Health.HEALTHY) {
@@ -68,6 +75,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             autopilot.text(page);
             view.joiners().stream()
                     .filter(joiner -> !autopilot.admits(joiner))
+                    .filter(joiner -> !Newcomer.standsIn(Newcomer.of(joiner).diskId(), view))
                     .forEach(joiner -> joiner(page, joiner));
         }
     }
@@ -144,25 +152,26 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         return columns;
     }
 
-    /**
-     * Lists the problems, and adds advice only to the critical problems. Advice for the other
-     * problems is left to {@code raftctl doctor}.
-     */
+    /** Lists the causes, each with one next step. Only a critical one gets more. */
     private void problems(TextPage page) {
         page.line("");
-        List<ClusterProblem> problems = ClusterProblems.causes(view);
-        for (ClusterProblem problem : problems) {
-            page.line(problem.brief());
-            if (problem.critical()) {
-                Steps.labelled(commands.address(problem.steps().stream()
-                                .filter(step -> step.kind() != Step.Kind.OTHERWISE)
-                                .toList()))
-                        .forEach(line -> page.line("  " + line));
+        for (Cause cause : new Findings(view).causes()) {
+            page.line(cause.brief());
+            cause.meaning().forEach(line -> page.line("  " + line));
+            if (page.style().wide()) {
+                cause.findings().stream()
+                        .skip(1)
+                        .forEach(finding -> page.line("  - " + finding.message()));
             }
+            List<Step> steps = commands.address(cause.steps().stream()
+                    .takeWhile(step -> step.kind() != Step.Kind.OTHERWISE)
+                    .toList());
+            (cause.isCritical()
+                            ? Steps.labelled(steps).stream()
+                            : Stream.ofNullable(Steps.firstLine(steps))).filter(line -> !cause.brief().endsWith(line))
+                    .forEach(line -> page.line("  " + line));
         }
-        if (problems.stream().noneMatch(ClusterProblem::critical)) {
-            page.next(commands.address(Step.run("doctor")));
-        }
+        page.line("More advice: " + commands.address(Step.run("doctor")));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
@@ -120,7 +121,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         if (view.has(Reason.Code.NO_QUORUM)) {
             message += ": " + view.quorum();
         } else {
-            ClusterProblems.causes(view).forEach(problem -> details.add(problem.brief()));
+            new Findings(view).causes().forEach(cause -> details.addAll(cause.summary()));
         }
         for (WaitCondition condition : missing) {
             if (condition.node() != null && view.member(condition.node()) == null) {

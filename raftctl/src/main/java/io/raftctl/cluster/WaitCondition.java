@@ -1,9 +1,10 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
@@ -79,13 +80,7 @@ public record WaitCondition(
      * ignored, because waiting cannot fix them.
      */
     private static boolean isHealthy(ClusterView view) {
-        return view.reasons().stream()
-                .allMatch(r -> r.code() == Reason.Code.STATE_SIZE
-                        || r.code() == Reason.Code.HISTORY_SHORT
-                        || r.code() == Reason.Code.LOW_DISK
-                        || r.code() == Reason.Code.SNAPSHOT_DAMAGED
-                        || r.code() == Reason.Code.BACKUP_OVERDUE
-                        || r.code().isTlsWarning());
+        return view.reasons().stream().allMatch(reason -> FindingCode.of(reason).isLasting());
     }
 
     /** Returns the condition {@code caught-up=NAME}. It remembers its target, so use it once. */

@@ -1,5 +1,7 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.text.Phrases;

@@ -1,5 +1,7 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;

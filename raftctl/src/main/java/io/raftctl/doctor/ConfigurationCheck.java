@@ -1,7 +1,8 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cluster.ClusterProblem;
-import io.raftctl.cluster.ClusterProblems;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Findings;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Quorum;
@@ -12,7 +13,6 @@ import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -150,13 +150,13 @@ final class ConfigurationCheck implements DoctorCheck {
             findings.add(with(view, FindingCode.EVEN_VOTERS, message)
                     .advising(List.of(Step.of("add one more voter:").command(add))));
         }
-        ClusterProblem noSpare = ClusterProblems.noSpare(view);
+        Finding noSpare = new Findings(view).noSpare();
         // Like a broken link itself, its effect counts only if it lasts.
         boolean passing = view.usableVoters().size() == voters
                 && facts.first().brokenLinks().isEmpty();
         if (noSpare != null && !passing) {
-            findings.add(with(view, FindingCode.NO_SPARE, noSpare.brief().toLowerCase(Locale.ROOT))
-                    .advising(noSpare.steps()));
+            findings.add(
+                    with(view, FindingCode.NO_SPARE, noSpare.message()).advising(noSpare.steps()));
         }
     }
 

@@ -1,14 +1,11 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cluster.MemberAdvice;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.LinkFindings;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.BrokenLink;
-import io.raftd.client.view.ClusterView;
-import io.raftd.text.Step;
 import io.raftd.text.WireText;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,22 +20,7 @@ final class ConnectionCheck implements DoctorCheck {
         List<BrokenLink> lasting = facts.now().brokenLinks().stream()
                 .filter(link -> earlier.stream().anyMatch(each -> ends(each).equals(ends(link))))
                 .toList();
-        List<Finding> findings = new ArrayList<>();
-        for (BrokenLink link : lasting) {
-            boolean oneWay = lasting.stream().noneMatch(link::isReverseOf);
-            // AddressCheck reports a member that has moved, once for all its links.
-            boolean moved =
-                    link.misdirected() && MemberLookup.newAddress(facts.now(), link.to()) != null;
-            boolean twice = link.from().name().compareTo(link.to().name()) > 0
-                    && lasting.stream()
-                            .anyMatch(back -> back.isReverseOf(link)
-                                    && !back.misdirected()
-                                    && !link.misdirected());
-            if (!moved && !twice) {
-                findings.add(unconnected(facts.now(), link, oneWay));
-            }
-        }
-        return findings;
+        return LinkFindings.of(facts.now(), lasting);
     }
 
     private static List<String> ends(BrokenLink link) {
@@ -53,19 +35,5 @@ final class ConnectionCheck implements DoctorCheck {
                                 problem -> WireText.linkProblem(problem).peer().equals(node)))
                 .map(Answer::name)
                 .toList();
-    }
-
-    private static Finding unconnected(ClusterView view, BrokenLink link, boolean oneWay) {
-        return Finding.of(
-                        FindingCode.NO_CONNECTION,
-                        ends(link),
-                        link.reason().message(),
-                        Step.run("-e", link.from().actualAddress(), "status", "-o", "wide"))
-                .advising(new MemberAdvice(view).link(link))
-                .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
-                .with("from", link.from().name())
-                .with("to", link.to().name())
-                .with("cause", link.cause())
-                .with("oneWay", oneWay);
     }
 }

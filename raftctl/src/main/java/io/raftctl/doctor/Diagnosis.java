@@ -1,5 +1,9 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Cause;
+import io.raftctl.diagnosis.Causes;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.Severity;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
@@ -36,6 +40,10 @@ record Diagnosis(long timeMs, ClusterView view, List<Finding> findings, List<Str
                 view,
                 List.copyOf(findings),
                 DoctorCheck.ALL.stream().map(Map.Entry::getKey).toList());
+    }
+
+    List<Cause> causes() {
+        return Causes.of(view, findings);
     }
 
     /** Returns the code that the command exits with. Warnings count even in a healthy cluster. */

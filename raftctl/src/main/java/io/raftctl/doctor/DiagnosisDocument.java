@@ -2,6 +2,10 @@ package io.raftctl.doctor;
 
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.diagnosis.Cause;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Severity;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
@@ -11,6 +15,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import io.raftd.text.Steps;
 
 import java.util.ArrayList;
@@ -29,22 +34,37 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
         if (diagnosis.findings().isEmpty()) {
             page.line("No problems found");
         }
-        List<Finding> folded = page.style().wide() ? List.of() : minorSlowWrites();
-        for (Finding finding : diagnosis.findings()) {
-            if (!folded.contains(finding)) {
-                page.line("");
-                block(page, finding);
-                if (finding.code() == FindingCode.SLOW_WRITES && !folded.isEmpty()) {
+        if (page.style().wide()) {
+            everything(page);
+            return;
+        }
+        List<Finding> folded = minorSlowWrites();
+        for (Cause cause : diagnosis.causes()) {
+            if (!folded.contains(cause.root())) {
+                heading(page, cause.severity(), cause.root().code(), cause.message());
+                cause.codedMeaning().forEach(line -> page.line(INDENT + line));
+                advice(cause.steps()).forEach(line -> page.line(INDENT + line));
+                if (cause.root().code() == FindingCode.SLOW_WRITES && !folded.isEmpty()) {
                     page.line(INDENT + "Less often: " + SlowWriteCheck.causes(folded) + ".");
                 }
             }
         }
-        if (page.style().wide()) {
-            page.line("");
-            page.line(answered() + " of "
-                    + Phrases.count(diagnosis.view().nodes().size(), "node") + " answered");
-            page.line("Checks: " + String.join(", ", diagnosis.checked()));
-        }
+    }
+
+    private void everything(TextPage page) {
+        diagnosis
+                .causes()
+                .forEach(cause -> cause.findings().forEach(finding -> block(page, finding)));
+        page.line("");
+        page.line(answered() + " of " + Phrases.count(diagnosis.view().nodes().size(), "node")
+                + " answered");
+        page.line("Checks: " + String.join(", ", diagnosis.checked()));
+    }
+
+    private static void heading(
+            TextPage page, Severity severity, FindingCode code, String message) {
+        page.line("");
+        page.line(tone(severity), severity.name(), " " + code + ": " + message);
     }
 
     /** Returns the causes of slow writes after the commonest. Together they get one line. */
@@ -60,16 +80,15 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
     }
 
     private void block(TextPage page, Finding finding) {
-        Severity severity = finding.code().severity();
-        page.line(tone(severity), severity.name(), " " + finding.code() + ": " + finding.message());
-        if (page.style().wide() && !finding.evidence().isEmpty()) {
+        heading(page, finding.code().severity(), finding.code(), finding.message());
+        if (!finding.evidence().isEmpty()) {
             page.line(INDENT + evidence(finding));
         }
-        advice(finding).forEach(line -> page.line(INDENT + line));
+        advice(finding.steps()).forEach(line -> page.line(INDENT + line));
     }
 
-    private List<String> advice(Finding finding) {
-        return Steps.labelled(commands.address(finding.steps()));
+    private List<String> advice(List<Step> steps) {
+        return Steps.labelled(commands.address(steps));
     }
 
     private static String evidence(Finding finding) {
@@ -100,25 +119,44 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
         if (verdict == Verdict.HEALTHY && diagnosis.result() != ErrorCode.OK) {
             verdict = Verdict.DEGRADED;
         }
+        List<Cause> causes = diagnosis.causes();
         json.time("time", diagnosis.timeMs())
                 .put("verdict", verdict.word())
                 .put("health", diagnosis.view().verdict().word())
                 .put("nodesAsked", diagnosis.view().nodes().size())
                 .put("nodesAnswered", answered())
-                .array("findings", diagnosis.findings(), this::finding)
+                .array(
+                        "findings",
+                        diagnosis.findings(),
+                        (entry, finding) -> finding(entry, finding, causes))
+                .array("causes", causes, this::cause)
                 .strings("checks", diagnosis.checked());
     }
 
-    private void finding(Json json, Finding finding) {
+    private void cause(Json json, Cause cause) {
+        json.put("code", cause.root().code().name())
+                .put("severity", cause.severity().name())
+                .strings("nodes", cause.nodes())
+                .put("message", cause.message())
+                .strings("meaning", cause.meaning())
+                .array("steps", commands.address(cause.steps()), StepJson::write);
+    }
+
+    private void finding(Json json, Finding finding, List<Cause> causes) {
         json.put("code", finding.code().name())
                 .put("severity", finding.code().severity().name())
                 .strings("nodes", finding.nodes())
                 .put("message", finding.message())
+                .put(
+                        "cause",
+                        causes.stream()
+                                .takeWhile(cause -> !cause.findings().contains(finding))
+                                .count())
                 .object(
                         "evidence",
                         () -> finding.evidence().forEach((name, value) -> put(json, name, value)))
-                .put("next", finding.command(commands))
-                .strings("advice", advice(finding))
+                .put("next", commands.address(finding.next()).toString())
+                .strings("advice", advice(finding.steps()))
                 .array("steps", commands.address(finding.steps()), StepJson::write);
     }
 

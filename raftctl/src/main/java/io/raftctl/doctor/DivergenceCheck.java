@@ -1,5 +1,7 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView.Alarm;
 import io.raftd.text.Step;

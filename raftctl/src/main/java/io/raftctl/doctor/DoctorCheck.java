@@ -1,5 +1,9 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.AddressFindings;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.NonMemberFindings;
+
 import java.util.List;
 import java.util.Map;
 
@@ -8,13 +12,13 @@ interface DoctorCheck {
     /** All checks with their printed names. Findings of equal severity appear in this order. */
     List<Map.Entry<String, DoctorCheck>> ALL = List.of(
             Map.entry("health", new HealthCheck()),
-            Map.entry("addresses", new AddressCheck()),
+            Map.entry("addresses", facts -> AddressFindings.of(facts.now())),
             Map.entry("leader", new LeadershipCheck()),
             Map.entry("state", new DigestCheck()),
             Map.entry("history", new DivergenceCheck()),
             Map.entry("configuration", new ConfigurationCheck()),
             Map.entry("hosts", new SharedHostCheck()),
-            Map.entry("strangers", new NonMemberCheck()),
+            Map.entry("strangers", facts -> NonMemberFindings.of(facts.now())),
             Map.entry("autopilot", new AutopilotCheck()),
             Map.entry("replication", new ReplicationCheck()),
             Map.entry("connections", new ConnectionCheck()),

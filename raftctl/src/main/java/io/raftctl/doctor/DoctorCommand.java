@@ -17,8 +17,8 @@ public final class DoctorCommand extends Verb implements Callable<Integer> {
                 "Find problems and show what to do about them",
                 "Polls every node twice, one second apart, and compares the answers."
                         + " Also reads the events that the nodes recorded. Changes nothing.",
-                "Each finding has a severity, a stable code for scripts, and a next step."
-                        + " Use -o wide to see the measured values and the list of checks.",
+                "Each cause is shown once, with a severity, a stable code and a next step."
+                        + " Use -o wide to see all findings, the measured values and the checks.",
                 "",
                 "Exit codes:",
                 "  0  no findings, or only notes",

@@ -3,7 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftctl.events.CollectedEvents;
 import io.raftd.client.Outcome;

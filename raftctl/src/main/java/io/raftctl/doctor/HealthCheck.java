@@ -1,92 +1,65 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cluster.ClusterProblem;
-import io.raftctl.cluster.ClusterProblems;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts each problem found by {@code raftctl health} into a finding of {@code raftctl doctor},
- * with evidence and a suggested command.
- *
- * <p>{@link DigestCheck} and {@link DivergenceCheck} handle diverged replicas.
- * {@link NonMemberCheck} handles nodes of other clusters, and {@link ConnectionCheck} broken links.
+ * Adds evidence to the findings of {@code raftctl health}. Other checks know more about diverged
+ * replicas and nodes of other clusters.
  */
 final class HealthCheck implements DoctorCheck {
-    private static final Set<Reason.Code> HANDLED_ELSEWHERE =
-            Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER, Reason.Code.NO_CONNECTION);
-
     @Override
     public List<Finding> examine(ClusterFacts facts) {
-        return facts.now().reasons().stream()
-                .filter(reason -> !HANDLED_ELSEWHERE.contains(reason.code()))
-                .map(reason -> finding(facts, reason))
-                .toList();
+        return new Findings(facts.now())
+                .ofReasons().stream()
+                        .filter(finding -> finding.code() != FindingCode.DIVERGED
+                                && finding.code() != FindingCode.OTHER_CLUSTER)
+                        .map(finding -> detailed(facts, finding))
+                        .toList();
     }
 
-    private static Finding finding(ClusterFacts facts, Reason reason) {
+    private static Finding detailed(ClusterFacts facts, Finding finding) {
         ClusterView view = facts.now();
-        ClusterProblem problem = ClusterProblems.explain(view, reason);
-        NodeView node = MemberLookup.subject(view, reason);
-        boolean unreachable = node != null && !node.isReachable();
-        // The code NO_QUORUM stands just before the message, which need not repeat it.
-        String message = reason.code() == Reason.Code.NO_QUORUM
-                ? Objects.requireNonNull(view.quorum()).outage()
-                : reason.message();
-        Finding finding = Finding.of(
-                        FindingCode.valueOf(reason.code().name()),
-                        Stream.ofNullable(reason.node()).toList(),
-                        unreachable ? problem.message() : message,
-                        command(reason, problem))
-                .advising(problem.steps());
-        return switch (reason.code()) {
+        return switch (finding.code()) {
             case NO_QUORUM -> noQuorum(view, finding);
             case NO_LEADER -> noLeader(view, finding);
             case WRITES_STALLED ->
                 finding.advising(List.of(Step.note("The other findings name the causes.")));
             case NOT_SERVING -> finding.with("leader", String.valueOf(view.leader()));
-            default -> node == null ? finding : withEvidence(facts, node, finding);
-        };
-    }
-
-    /**
-     * Returns the raftctl command to suggest. The JSON output has this command under the key
-     * {@code next}, and scripts may run the command.
-     */
-    private static Step command(Reason reason, ClusterProblem problem) {
-        List<String> first = Steps.firstCommand(problem.steps());
-        List<String> words =
-                first.isEmpty() ? List.of("wait", "caught-up=" + reason.node()) : first;
-        return switch (reason.code()) {
-            case NOT_FORMED, STATE_SIZE, WRITES_STALLED, HISTORY_SHORT, SNAPSHOT_DAMAGED ->
-                Step.run("status", "-o", "wide");
-            case WRITES_REFUSED -> Step.run("log", "stats");
-            case LOW_DISK -> Step.run("log", "stats", "--node", String.valueOf(reason.node()));
             default ->
-                words.get(0).equals("wait") ? Step.run(words, "--timeout", "10m") : Step.run(words);
+                view.nodes().stream()
+                        .filter(node -> finding.nodes().contains(node.name())
+                                && node.isReachable()
+                                        != (finding.code() == FindingCode.UNREACHABLE))
+                        .findFirst()
+                        .map(node -> withEvidence(facts, node, finding))
+                        .orElse(finding);
         };
     }
 
     private static Finding noQuorum(ClusterView view, Finding finding) {
         Quorum quorum = Objects.requireNonNull(view.quorum());
-        return finding.advising(Stream.concat(
-                                finding.steps().stream(), ClusterProblems.notes(view).stream())
-                        .toList())
+        // The code stands just before the message, which need not repeat it.
+        return Finding.of(finding.code(), finding.nodes(), quorum.outage(), finding.next())
+                .briefly(finding.brief())
+                .advising(
+                        Stream.concat(finding.steps().stream(), new Findings(view).notes().stream())
+                                .toList())
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
                 .with("reachable", quorum.reachable())

@@ -1,6 +1,8 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cluster.PlainPasswords;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.text.Step;
 
 import java.util.List;

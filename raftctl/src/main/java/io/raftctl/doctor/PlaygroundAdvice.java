@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cli.Globals;
+import io.raftctl.diagnosis.Finding;
 import io.raftctl.playground.DirectoryOption;
 import io.raftctl.playground.LocalNode.State;
 import io.raftctl.playground.Playground;

@@ -1,6 +1,8 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.text.Phrases;

@@ -1,5 +1,7 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
 import io.raftd.names.EventType;

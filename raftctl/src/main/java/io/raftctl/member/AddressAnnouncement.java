@@ -2,7 +2,7 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.BrokenLink;

@@ -1,6 +1,6 @@
 package io.raftctl.member;
 
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.PeerStatus;

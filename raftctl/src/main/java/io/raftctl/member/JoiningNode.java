@@ -2,7 +2,7 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cluster.Newcomer;
+import io.raftctl.diagnosis.Newcomer;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;

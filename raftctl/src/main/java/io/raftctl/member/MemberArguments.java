@@ -2,7 +2,7 @@ package io.raftctl.member;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;

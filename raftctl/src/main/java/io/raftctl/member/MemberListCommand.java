@@ -4,6 +4,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -24,7 +25,7 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
     private static final List<Column<NodeView>> COLUMNS = List.of(
             Column.of("ID", NodeView::id),
             Column.of("ADDRESS", NodeView::address),
-            Column.of("ROLE", MemberListCommand::role),
+            Column.of("ROLE", node -> NodeStateText.shown(role(node))),
             Column.of("VOTER", node -> node.isVoter() ? "yes" : "no"),
             Column.of("REACHABLE", node -> node.isReachable() ? "yes" : "no"),
             Column.of(

@@ -3,7 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;

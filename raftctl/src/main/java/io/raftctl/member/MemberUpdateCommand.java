@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.names.TaskState;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;

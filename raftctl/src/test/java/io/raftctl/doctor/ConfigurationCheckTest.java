@@ -2,6 +2,8 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import org.junit.jupiter.api.Test;
 
 /** Tests how {@code raftctl doctor} reports a node whose log contradicts the leader's. */

@@ -87,7 +87,7 @@ class DoctorCommandTest {
                 .contains("\nWARNING UNREACHABLE: n3 (" + cluster.node(3).address()
                         + ") is unreachable: ")
                 .contains(", then: raftctl wait caught-up=n3\n")
-                .contains("\nWARNING NO_SPARE: one more failure stops all writes\n");
+                .contains("\n  NO_SPARE: one more failure stops all writes\n");
         assertThat(result.out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }

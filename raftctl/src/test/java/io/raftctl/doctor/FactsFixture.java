@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.events.CollectedEvents;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.view.ClusterView;
@@ -251,7 +253,9 @@ final class FactsFixture {
     List<Finding> findings() {
         List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {
-            String command = finding.command(new SuggestedCommands(null, List.of()));
+            String command = new SuggestedCommands(null, List.of())
+                    .address(finding.next())
+                    .toString();
             assertThat(command).as(finding.toString()).startsWith("raftctl ");
             CommandSpecs.parse(List.of(command.substring("raftctl ".length()).split(" ", -1)));
             for (String line : Steps.labelled(finding.steps())) {

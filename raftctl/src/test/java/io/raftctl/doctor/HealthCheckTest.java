@@ -3,7 +3,10 @@ package io.raftctl.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.cluster.ClusterProblems;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.Severity;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
@@ -60,7 +63,9 @@ class HealthCheckTest {
                 .containsEntry("address", "127.0.0.1:7003")
                 .containsEntry("voter", true)
                 .containsEntry("unreachableFrom", List.of("n2"));
-        assertThat(finding.command(new SuggestedCommands(null, List.of())))
+        assertThat(new SuggestedCommands(null, List.of())
+                        .address(finding.next())
+                        .toString())
                 .isEqualTo("raftctl wait caught-up=n3 --timeout 10m");
         assertThat(fixture.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
     }
@@ -82,7 +87,9 @@ class HealthCheckTest {
                 .peer("n2", peer -> peer.setRecentlyActive(false).setLastContactMs(4000));
         Finding finding = fixture.finding(FindingCode.CUT_OFF);
         assertThat(finding.evidence()).containsEntry("lastContactMs", 4000L);
-        assertThat(finding.command(new SuggestedCommands("x:1", List.of())))
+        assertThat(new SuggestedCommands("x:1", List.of())
+                        .address(finding.next())
+                        .toString())
                 .isEqualTo("raftctl -e 127.0.0.1:7002 health --local");
         assertThat(fixture.codes()).containsExactly(FindingCode.CUT_OFF, FindingCode.NO_SPARE);
     }
@@ -183,8 +190,8 @@ class HealthCheckTest {
                             .getCoordinationBuilder()
                             .setRevision(77));
         }
-        assertThat(ClusterProblems.of(cluster.facts().now()))
-                .filteredOn(problem -> problem.critical())
+        assertThat(new Findings(cluster.facts().now()).all())
+                .filteredOn(problem -> problem.code().severity() == Severity.ERROR)
                 .hasSize(3)
                 .allSatisfy(problem -> assertThat(Steps.firstCommand(problem.steps()))
                         .containsExactly("kv", "compact", "77"));
@@ -197,10 +204,11 @@ class HealthCheckTest {
             cluster.node(id, status -> status.addAlarms("FILES_LOST").setRepairStuck(true));
         }
         ClusterView view = cluster.facts().now();
-        assertThat(ClusterProblems.of(view).stream()
-                        .flatMap(problem -> Steps.labelled(problem.steps()).stream())
-                        .toList()
-                        .toString())
+        assertThat(new Findings(view)
+                        .causes().stream()
+                                .flatMap(problem -> Steps.labelled(problem.steps()).stream())
+                                .toList()
+                                .toString())
                 .containsSubsequence(
                         "snapshot save",
                         "remove that cause",

@@ -2,6 +2,8 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.PoolUsage;

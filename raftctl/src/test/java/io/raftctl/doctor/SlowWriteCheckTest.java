@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.raftctl.diagnosis.Finding;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

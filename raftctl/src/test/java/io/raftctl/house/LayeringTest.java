@@ -106,6 +106,7 @@ class LayeringTest {
     private static final String OUTPUT = "io.raftctl.output";
     private static final String OFFLINE = "io.raftctl.offline";
     private static final String CLUSTER = "io.raftctl.cluster";
+    private static final String DIAGNOSIS = "io.raftctl.diagnosis";
     private static final String BENCH = "io.raftctl.bench";
     private static final String DASHBOARD = "io.raftctl.dashboard";
     private static final String DOCTOR = "io.raftctl.doctor";
@@ -236,16 +237,17 @@ class LayeringTest {
             Map.entry(
                     OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
+            Map.entry(DIAGNOSIS, Set.of(CLIENT, PROTOCOL, OUTPUT)),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
                     DASHBOARD_UI,
                     Set.of(
-                            PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, CLI, KV_VERBS,
-                            CLIENTS)));
+                            PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, DIAGNOSIS, CLI,
+                            KV_VERBS, CLIENTS)));
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS =
-            Set.of(TLS, CLI, OUTPUT, CLUSTER, PROCESS, CLIENT, PROTOCOL, FILES, UNITS);
+            Set.of(TLS, CLI, OUTPUT, CLUSTER, DIAGNOSIS, PROCESS, CLIENT, PROTOCOL, FILES, UNITS);
 
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
@@ -284,6 +286,7 @@ class LayeringTest {
                     in(
                                     BUDGET,
                                     DASHBOARD_UI,
+                                    DIAGNOSIS,
                                     OFFLINE,
                                     READ,
                                     ETCD,

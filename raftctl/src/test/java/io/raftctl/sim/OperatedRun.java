@@ -34,6 +34,7 @@ final class OperatedRun {
     private final VerdictCheck verdicts;
     private final AdviceCheck advice;
     private final StoryCheck story;
+    private final CauseCheck causes;
     private final HarmCheck harm;
     private int troublesLeft = MAX_TROUBLES;
 
@@ -57,6 +58,7 @@ final class OperatedRun {
         verdicts = new VerdictCheck(truth, writer, commands.raftctl(), random.fork("verdicts"));
         advice = new AdviceCheck(truth, writer, commands.raftctl(), random.fork("advice"));
         story = new StoryCheck(truth, commands.raftctl());
+        causes = new CauseCheck(truth, commands.raftctl());
         harm = HarmCheck.watch(truth);
         world.observe(this::strikeInChange);
     }
@@ -92,12 +94,17 @@ final class OperatedRun {
                 pause(random.exponential(SECOND));
             }
             if (random.withProbability(0.5)) {
+                causes.check(
+                        troublesLeft == MAX_TROUBLES - 1
+                                ? troubles.seen().iterator().next()
+                                : null);
                 verdicts.check();
             }
             for (int i = 1 + random.below(2); i > 0; i--) {
                 harm.excusing(this::command);
             }
             if (random.withProbability(0.5)) {
+                causes.check(null);
                 verdicts.check();
             }
             boolean mended = advice.mend();

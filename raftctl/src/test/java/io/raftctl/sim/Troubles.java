@@ -33,6 +33,7 @@ final class Troubles {
         ONE_WAY_LINK,
         CUT_LINK,
         ISOLATION,
+        PARTITION,
         SLOW_LINKS,
         HUNG_DISK,
         SLOW_DISK,
@@ -123,6 +124,7 @@ final class Troubles {
                 cut(other, node);
             }
             case ISOLATION -> isolate(node);
+            case PARTITION -> partition();
             case SLOW_LINKS -> slowLinksTo(node);
             case HUNG_DISK -> node.hangDisk(true);
             case SLOW_DISK ->
@@ -199,6 +201,19 @@ final class Troubles {
         for (SimNode other : world.nodes()) {
             if (other != node) {
                 obstruct(node, other, directions);
+            }
+        }
+    }
+
+    private void partition() {
+        int count = 2 + random.below(2);
+        List<Integer> sides =
+                Stream.generate(() -> random.below(count)).limit(world.size()).toList();
+        for (SimNode from : world.nodes()) {
+            for (SimNode to : world.nodes()) {
+                if (!sides.get(from.endpoint()).equals(sides.get(to.endpoint()))) {
+                    cut(from, to);
+                }
             }
         }
     }

@@ -125,6 +125,19 @@ record Truth(Simulator world, Troubles troubles) {
                         one != other && link.cut() && link.touches(one) && link.touches(other));
     }
 
+    boolean isKnown(Member member) {
+        return configurations().allMatch(c -> member.equals(c.member(member.replica())));
+    }
+
+    boolean isInPlace(SimNode node) {
+        Member member = member(node);
+        return member != null
+                && isKnown(member)
+                && answers(node)
+                && requireNonNull(node.status()).membership().index() > 0
+                && member.address().equals(node.address());
+    }
+
     boolean isSound() {
         return troubles.links().isEmpty() && committed().members().stream().allMatch(this::isSound);
     }

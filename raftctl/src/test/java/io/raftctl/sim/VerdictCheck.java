@@ -86,7 +86,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         for (Member member : truth.committed().members()) {
             String id = member.replica().node();
             Violation.unless(
-                    !isKnown(member)
+                    !truth.isKnown(member)
                             || !truth.hasFailed(member)
                             || reasons.stream()
                                     .anyMatch(reason -> text(reason, "node").equals(id)),
@@ -95,7 +95,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                     health);
         }
         for (Troubles.BadLink link : truth.troubles().links()) {
-            if (link.cut() && isInPlace(link.from()) && isInPlace(link.to())) {
+            if (link.cut() && truth.isInPlace(link.from()) && truth.isInPlace(link.to())) {
                 Violation.unless(
                         reasons.stream().anyMatch(reason -> names(reason, link)),
                         "The verdict does not name the link from %s to %s: %s",
@@ -112,19 +112,6 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                 .filter(text(reason, "message")::contains)
                 .count();
         return ends >= (text(reason, "code").equals("cut_off") ? 1 : 2);
-    }
-
-    private boolean isKnown(Member member) {
-        return truth.configurations().allMatch(c -> member.equals(c.member(member.replica())));
-    }
-
-    private boolean isInPlace(SimNode node) {
-        Member member = truth.member(node);
-        return member != null
-                && isKnown(member)
-                && truth.answers(node)
-                && requireNonNull(node.status()).membership().index() > 0
-                && member.address().equals(node.address());
     }
 
     /** A leader hears that a follower's disk has just filled up only in reply to a heartbeat. */

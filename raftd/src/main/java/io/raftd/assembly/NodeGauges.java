@@ -199,6 +199,11 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     }
 
     @Override
+    public long downMs(ReplicaId peer) {
+        return links.downMs(peer);
+    }
+
+    @Override
     public List<Member> connections() {
         return links.connections();
     }

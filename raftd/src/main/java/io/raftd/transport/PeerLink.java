@@ -75,6 +75,7 @@ final class PeerLink implements ForwardingLink {
     private boolean closed;
     private boolean dirty;
     private boolean refused;
+    private @Nullable Long lostAt;
     private @Nullable UUID disk;
     private int failures;
     private int unanswered;
@@ -164,6 +165,13 @@ final class PeerLink implements ForwardingLink {
     @Nullable
     UUID disk() {
         return disk;
+    }
+
+    /** Returns the time since a working connection was lost, or 0. */
+    long downMs() {
+        return ready != null || lostAt == null
+                ? 0
+                : (dialer.loop().ticker().nanoTime() - lostAt) / 1_000_000;
     }
 
     /** Returns whether the other node has ever refused this link. */
@@ -311,6 +319,7 @@ final class PeerLink implements ForwardingLink {
     /** Marks the link as down. Logs the reason unless it equals the previous reason. */
     private void disconnected(String why) {
         roundTripUs = null;
+        lostAt = ready == null ? lostAt : (Long) dialer.loop().ticker().nanoTime();
         ready = null;
         connection = null;
         if (!closed && !why.equals(problem)) {

@@ -494,6 +494,12 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return problems;
     }
 
+    @Override
+    public long downMs(ReplicaId peer) {
+        PeerLink link = peers.get(peer);
+        return link == null ? 0 : link.downMs();
+    }
+
     /** Returns the round-trip time to each connected peer, in microseconds. */
     @Override
     public Map<ReplicaId, Long> roundTripsUs() {

@@ -1,12 +1,13 @@
 package io.raftctl.dashboard.popup;
 
-import io.raftctl.cluster.ClusterProblem;
-import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.diagnosis.Cause;
+import io.raftctl.diagnosis.Findings;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.text.Phrases;
+import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +66,11 @@ public abstract class ActionForm {
     /** Lists the problems that remain after the action, each with advice for the operator. */
     List<PopupLine> problems(ClusterView cluster) {
         List<PopupLine> lines = new ArrayList<>();
-        for (ClusterProblem problem : ClusterProblems.forDashboard(cluster, node -> null)) {
+        for (Cause problem : new Findings(cluster, true, node -> null).causes()) {
             String text = problem.brief().endsWith(".") ? problem.brief() : problem.brief() + ".";
-            lines.add(problem.critical() ? PopupLine.bad(text) : PopupLine.warning(text));
-            problem.advice().forEach(line -> lines.add(PopupLine.detail(line)));
+            lines.add(problem.isCritical() ? PopupLine.bad(text) : PopupLine.warning(text));
+            problem.meaning().forEach(line -> lines.add(PopupLine.detail(line)));
+            Steps.labelled(problem.steps()).forEach(line -> lines.add(PopupLine.detail(line)));
         }
         return lines;
     }

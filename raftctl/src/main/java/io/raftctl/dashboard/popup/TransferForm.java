@@ -1,7 +1,7 @@
 package io.raftctl.dashboard.popup;
 
-import io.raftctl.cluster.NodeStateText;
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.output.Text;

@@ -1,7 +1,7 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.clients.NodeActivity;
-import io.raftctl.cluster.NodeStateText;
+import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.DiskHeadroom;

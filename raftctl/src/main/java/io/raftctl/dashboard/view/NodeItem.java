@@ -1,6 +1,5 @@
 package io.raftctl.dashboard.view;
 
-import io.raftctl.cluster.NodeStateText;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -9,6 +8,9 @@ import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.diagnosis.Newcomer;
+import io.raftctl.diagnosis.NodeStateText;
+import io.raftctl.diagnosis.Split;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
 
     static final List<Order<NodeItem>> ORDERS = List.of(
-            new Order<>("name", Comparator.comparing(NodeItem::name)),
+            new Order<>("name", Comparator.comparing(NodeItem::side).thenComparing(NodeItem::name)),
             Order.descending(
                     "lag", node -> Objects.requireNonNullElse(NodeStateText.lag(node.view()), 0L)),
             Order.descending(
@@ -107,6 +109,17 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         return ShortText.orNone(status == null ? null : field.apply(status));
     }
 
+    /** Returns the node's side in a split of the network, such as "A quorum". */
+    String side() {
+        Split split = Split.of(cluster());
+        int side = split == null ? 0 : split.sideOf(view());
+        if (split == null || side == split.sides().size()) {
+            return "unknown";
+        }
+        return (char) ('A' + side)
+                + (split.hasQuorum(split.sides().get(side)) ? " quorum" : " minority");
+    }
+
     String role() {
         return ShortText.orNone(NodeStateText.role(cluster(), view()));
     }
@@ -125,7 +138,9 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
             return "silent for "
                     + ShortText.age(Math.max(1000, Objects.requireNonNullElse(silentMs, 0L)));
         }
-        return nodeState.isLive() || view().witness() != null
+        return nodeState.isLive()
+                        || Newcomer.inPlaceOf(view(), cluster()) != null
+                        || view().witness() != null
                 ? NodeStateText.of(cluster(), view())
                 : NodeStateText.unreachable(silentMs);
     }

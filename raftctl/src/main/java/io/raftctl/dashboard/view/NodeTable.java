@@ -7,6 +7,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.diagnosis.Split;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
@@ -58,6 +59,10 @@ final class NodeTable {
                         .faint(),
                 GridColumn.<NodeItem>left("ADDRESS", 7, node -> node.view().address())
                         .faint());
+        if (Split.of(Objects.requireNonNull(input.state().polled())) != null) {
+            columns = new ArrayList<>(columns);
+            columns.add(1, GridColumn.left("SIDE", 0, NodeItem::side).styled(NodeItem::stateStyle));
+        }
         return input.table("Nodes", columns).noted(input.note(summary(canvas, input.state())));
     }
 

@@ -6,6 +6,7 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.diagnosis.Newcomer;
 import io.raftd.client.view.NodeView;
 
 import java.util.List;
@@ -18,15 +19,19 @@ final class Overview implements View<NodeItem> {
     private static final int MIN_NODES = 3;
     private static final int MIN_PROBLEM_ROWS = 3;
 
-    /** The rows that all else takes at its smallest, besides two for each node. */
-    private static final int OTHER_ROWS = 12;
+    /** The rows around the nodes, the problems and the lanes. */
+    private static final int FRAME_ROWS = 8;
+
+    private static final int CHART_ROWS = 4;
 
     private static final int LOW_CHART_ROWS = 2;
     private static final int EVENT_ROWS = 7;
 
     @Override
     public List<NodeItem> items(DashboardState state) {
-        return NodeItem.all(state);
+        return NodeItem.all(state).stream()
+                .filter(node -> !Newcomer.standsIn(node.view().diskId(), node.cluster()))
+                .toList();
     }
 
     @Override
@@ -39,12 +44,15 @@ final class Overview implements View<NodeItem> {
         DashboardState state = input.state();
         Canvas inside = layout.inside();
         layout.add(0, NodeTable.panel(inside, input))
-                .rows(1 + MIN_NODES, 1 + state.nodes().size());
+                .rows(1 + MIN_NODES, 1 + items(state).size());
         ProblemList problems = new ProblemList(state, input.options().mayChange());
         if (!problems.isEmpty()) {
             // Advice gives way to the lanes and the charts, unless there is no room for them
             // anyway.
-            int spare = layout.rows() - OTHER_ROWS - 2 * state.nodes().size();
+            int besideLanes = layout.rows() - FRAME_ROWS - 2 * state.nodes().size();
+            int spare = besideLanes - CHART_ROWS < MIN_PROBLEM_ROWS
+                    ? besideLanes
+                    : besideLanes - CHART_ROWS;
             int all = problems.block(inside, Integer.MAX_VALUE).rows();
             layout.add(0, problems.panel())
                     .rows(MIN_PROBLEM_ROWS, spare < MIN_PROBLEM_ROWS ? all : Math.min(all, spare));

@@ -1,13 +1,13 @@
 package io.raftctl.dashboard.view;
 
-import io.raftctl.cluster.ClusterProblem;
-import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.diagnosis.Cause;
+import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.text.Steps;
@@ -22,22 +22,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProblemList {
     private final DashboardState state;
-    private final List<ClusterProblem> problems;
+    private final List<Cause> problems;
     private final List<String> notes;
 
     ProblemList(DashboardState state, boolean mayChange) {
         this.state = state;
         ClusterView view = Objects.requireNonNull(state.polled());
-        problems = mayChange
-                ? ClusterProblems.forDashboard(view, this::silentMs)
-                : ClusterProblems.of(view, this::silentMs);
+        Findings findings = new Findings(view, mayChange, this::silentMs);
+        problems = findings.causes();
         List<String> advice =
-                problems.stream().flatMap(problem -> problem.advice().stream()).toList();
+                problems.stream().flatMap(problem -> problem.meaning().stream()).toList();
         notes = Stream.concat(
                         view.autopilotTasks().stream()
                                 .map(task -> task.sentence() + ".")
                                 .filter(line -> !advice.contains(line)),
-                        Steps.lines(ClusterProblems.notes(view)).stream())
+                        Steps.lines(findings.notes()).stream())
                 .toList();
     }
 
@@ -58,7 +57,7 @@ final class ProblemList {
             return Panel.of("Autopilot", canvas -> block(canvas, canvas.rows()).draw(canvas));
         }
         return Panel.of("Problems", canvas -> block(canvas, canvas.rows()).draw(canvas))
-                .titled(problems.get(0).critical() ? CellStyle.BAD : CellStyle.WARNING)
+                .titled(problems.get(0).isCritical() ? CellStyle.BAD : CellStyle.WARNING)
                 .noted(String.valueOf(problems.size()));
     }
 
@@ -87,19 +86,24 @@ final class ProblemList {
 
     /**
      * Adds a problem to the block, and tries to keep the block within {@code rows} lines. If the
-     * full text does not fit, adds a short form: the brief message and the first recommended step.
-     * Returns false if even that short form does not fit.
+     * full text does not fit, adds a short form: the brief message, some of its meaning and the
+     * first step. Returns false if even that short form does not fit.
      */
-    private boolean add(Canvas canvas, TextBlock block, ClusterProblem problem, int rows) {
-        Glyph glyph =
-                state.isSilent() ? Glyph.UNKNOWN : problem.critical() ? Glyph.DOWN : Glyph.WARNING;
+    private boolean add(Canvas canvas, TextBlock block, Cause problem, int rows) {
+        Glyph glyph = state.isSilent()
+                ? Glyph.UNKNOWN
+                : problem.isCritical() ? Glyph.DOWN : Glyph.WARNING;
         String prefix = canvas.glyph(glyph) + " ";
-        CellStyle style = problem.critical() ? CellStyle.BAD : CellStyle.WARNING;
+        CellStyle style = problem.isCritical() ? CellStyle.BAD : CellStyle.WARNING;
         List<String> next = Stream.ofNullable(Steps.firstLine(problem.steps())).toList();
         int start = block.rows();
-        for (boolean full : List.of(true, false)) {
-            block.wrap(canvas, prefix, full ? problem.message() : problem.brief(), style);
-            (full ? problem.advice() : next)
+        List<String> meaning = problem.meaning();
+        for (int lines = meaning.size() + 1; lines >= 0; lines--) {
+            boolean full = lines > meaning.size();
+            block.wrap(canvas, prefix, full ? problem.headline() : problem.brief(), style);
+            Stream.concat(
+                            meaning.stream().limit(lines),
+                            (full ? Steps.labelled(problem.steps()) : next).stream())
                     .forEach(line -> block.wrap(canvas, "  ", line, CellStyle.PLAIN));
             if (block.rows() <= rows) {
                 return true;

@@ -75,6 +75,11 @@ public interface Gauges {
      */
     List<Member> elsewhere();
 
+    /** Returns for how long the link to a peer has been broken, or 0 if that is unknown. */
+    default long downMs(ReplicaId peer) {
+        return 0;
+    }
+
     /**
      * Returns the peers at the addresses at which this node reaches them, or that they announce.
      */

@@ -393,7 +393,8 @@ public final class StatusReport {
                         .addBrokenLinksBuilder()
                         .setDisk(Uuids.bytes(peer.replica().disk()))
                         .setAddress(peer.address())
-                        .setCause(cause));
+                        .setCause(cause)
+                        .setDownMs(gauges.downMs(peer.replica())));
         housekeeping.backups().describe(status);
         DiskReport.of(gauges)
                 .ifPresent(disk -> status.setDiskUsage(disk).setDiskFreeBytes(disk.getFreeBytes()));

@@ -1,4 +1,4 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftctl.output.ProgressBar;
 import io.raftctl.output.Text;
@@ -27,6 +27,9 @@ public final class NodeStateText {
         NodeView.Progress progress = node.progress();
         if (node.witness() != null) {
             return "up, says " + node.witness();
+        }
+        if (Newcomer.inPlaceOf(node, view) != null) {
+            return "empty disk";
         }
         if (status == null) {
             return unreachable(progress == null ? null : progress.lastContactMs());
@@ -107,9 +110,13 @@ public final class NodeStateText {
         }
         return switch (NodeRole.of(status.getRole())) {
             case LEADER -> node.equals(view.leaderNode()) ? status.getRole() : null;
-            case PRECANDIDATE -> NodeRole.CANDIDATE.word();
-            default -> status.getRole();
+            default -> shown(status.getRole());
         };
+    }
+
+    /** Returns a role as tables show it. They do not tell a pre-vote from a vote. */
+    public static @Nullable String shown(@Nullable String role) {
+        return NodeRole.PRECANDIDATE.word().equals(role) ? NodeRole.CANDIDATE.word() : role;
     }
 
     /** Returns the LAG cell, or null if the lag is unknown or the node does not answer. */

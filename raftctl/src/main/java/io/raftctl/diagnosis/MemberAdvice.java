@@ -1,4 +1,4 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.BrokenLink;
@@ -354,8 +354,7 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /** Returns the member that runs elsewhere with its data, under the newcomer's id, or null. */
-    @Nullable
-    NodeView twinOf(Newcomer newcomer) {
+    public @Nullable NodeView twinOf(Newcomer newcomer) {
         return view.allCalled(newcomer.id()).stream()
                 .filter(member -> !member.actualAddress().equals(newcomer.address()))
                 .filter(member -> member.isReachable()

@@ -1,4 +1,4 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -152,6 +152,15 @@ public final class MemberLookup {
         return view.allCalled(member.name()).size() < 2 || member.diskId() == null
                 ? member.name()
                 : member.name() + "/" + member.diskId().substring(0, SHOWN_DISK);
+    }
+
+    /** Returns whether the member has received entries that it has not acknowledged. */
+    public static boolean hasUnstoredEntries(NodeView node) {
+        return node.isUp()
+                && node.status() != null
+                && node.progress() != null
+                && node.progress().lagEntries() > 0
+                && node.status().getLastIndex() > node.progress().matchIndex();
     }
 
     /** Returns the node's host, or its whole address if that address is invalid. */

@@ -1,45 +1,52 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.cluster.MemberAdvice;
-import io.raftctl.cluster.MemberLookup;
-import io.raftctl.cluster.Newcomer;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.names.MemberState;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import io.raftd.text.WireText;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A check of {@code raftctl doctor} that reports nodes that answer but are not members of the
- * cluster. Such a node may be waiting to join, or it may have been removed. It may also have lost
- * its disk, or it may belong to another cluster.
+ * Reports nodes that answer but are not members of the cluster. Such a node may be waiting to join,
+ * or it may have been removed. It may also have lost its disk, or it may belong to another cluster.
  */
-final class NonMemberCheck implements DoctorCheck {
-    @Override
-    public List<Finding> examine(ClusterFacts facts) {
-        return facts.answers().stream()
+public final class NonMemberFindings {
+    private NonMemberFindings() {}
+
+    private record Answer(NodeView node, Status status) {
+        String name() {
+            return node.name();
+        }
+    }
+
+    public static List<Finding> of(ClusterView view) {
+        return view.nodes().stream()
+                .flatMap(node ->
+                        Stream.ofNullable(node.status()).map(status -> new Answer(node, status)))
                 .filter(answer -> answer.node().membership() == Membership.NONE)
-                // Without a member's answer, HealthCheck reports a damaged node.
-                .filter(answer -> !answer.node().isDamaged() || facts.now().clusterId() != null)
-                .map(answer -> finding(facts, answer)
+                // Without a member's answer, a damaged node is among the reasons.
+                .filter(answer -> !answer.node().isDamaged() || view.clusterId() != null)
+                .map(answer -> finding(view, answer)
                         .with("address", answer.node().address())
                         .with("diskId", String.valueOf(answer.node().diskId()))
                         .with("state", answer.status().getState()))
                 .toList();
     }
 
-    private static Finding finding(ClusterFacts facts, Answer nonMember) {
+    private static Finding finding(ClusterView view, Answer nonMember) {
         String name = nonMember.name();
         String address = nonMember.node().address();
-        if (isRemoved(facts, nonMember)) {
-            NodeView successor = facts.now().member(name);
+        if (isRemoved(view, nonMember)) {
+            NodeView successor = view.member(name);
             Step step = successor != null
                             && !successor.isReachable()
                             && successor.address().equals(address)
@@ -67,10 +74,10 @@ final class NonMemberCheck implements DoctorCheck {
                     Step.run("-e", address, "health", "--local"));
         }
         if (nonMember.status().getCluster().isEmpty()) {
-            return empty(facts.now(), nonMember);
+            return empty(view, nonMember);
         }
-        String cluster = ClusterFacts.id(nonMember.status().getCluster());
-        boolean other = !cluster.equals(String.valueOf(facts.now().clusterId()));
+        String cluster = Uuids.uuid(nonMember.status().getCluster()).toString();
+        boolean other = !cluster.equals(String.valueOf(view.clusterId()));
         return Finding.of(
                         other ? FindingCode.OTHER_CLUSTER : FindingCode.NO_MEMBER,
                         name,
@@ -128,11 +135,10 @@ final class NonMemberCheck implements DoctorCheck {
     }
 
     /** Until its removal is committed, the cluster may still need a node and its data. */
-    private static boolean isRemoved(ClusterFacts facts, Answer nonMember) {
+    private static boolean isRemoved(ClusterView view, Answer nonMember) {
         return MemberState.REMOVED.is(nonMember.status().getState())
-                || facts.now().hasCommittedMembers()
-                        && facts.now()
-                                .removed()
+                || view.hasCommittedMembers()
+                        && view.removed()
                                 .contains(new Removed(
                                         nonMember.name(),
                                         String.valueOf(nonMember.node().diskId())));

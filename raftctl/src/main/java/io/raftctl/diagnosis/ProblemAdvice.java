@@ -1,14 +1,14 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeAlarm;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
-import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,16 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Chooses the advice for each problem in {@link ClusterProblems}. The advice for a node's alarms
- * comes from {@code AlarmText} instead.
- *
- * @param dashboard whether the advice may name the dashboard's keyboard shortcuts
- * @param silentMs gives the time since a node last answered, or null if that is unknown
- */
-record ProblemAdvice(
-        ClusterView view, boolean dashboard, Function<NodeView, @Nullable Long> silentMs) {
-
+/** Chooses the steps for one reason. {@link FindingCode} says which method applies. */
+record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
     /**
      * A node that has been silent for less than this time may just be restarting, so the advice
      * does not yet suggest replacing it.
@@ -37,69 +29,84 @@ record ProblemAdvice(
     /** About how much of the state a lease takes. */
     private static final long LEASE_BYTES = 192;
 
-    ProblemAdvice(ClusterView view) {
-        this(view, false, node -> null);
+    private String id() {
+        return String.valueOf(reason.node());
     }
 
-    List<Step> of(Reason reason) {
+    private List<Step> forNode(Function<NodeView, List<Step>> steps) {
         NodeView node = MemberLookup.subject(view, reason);
-        return switch (reason.code()) {
-            case NOT_FORMED -> notFormed();
-            case NO_QUORUM, NO_LEADER -> new RescueAdvice(view).before(members().noLeader());
-            case WRITES_REFUSED -> new RescueAdvice(view).before(freeSpace());
-            case NOT_SERVING -> List.of(Step.run("elections", "history", "--since", "10m"));
-            case UNREACHABLE -> node == null ? List.of() : unreachable(node);
-            case CUT_OFF ->
-                node == null
-                        ? List.of()
-                        : Objects.requireNonNullElse(members().ifMoved(node), cutOff(node));
-            case LAGGING, REBUILDING -> members().behind(String.valueOf(reason.node()));
-            case DAMAGED -> members().damaged(String.valueOf(reason.node()));
-            case KEEPS_FAILING ->
-                List.of(Step.deed(
-                        Deed.MEND_DISK,
-                        "check the disk of " + reason.node()
-                                + ", and that its data directory outlasts a restart",
-                        String.valueOf(reason.node())));
-            case STALLED -> node == null ? List.of() : stalled(node);
-            case NO_CONNECTION ->
-                view.brokenLinks().stream()
-                        .filter(link -> link.reason().equals(reason))
-                        .findFirst()
-                        .map(members()::link)
-                        .orElse(List.of());
-            case WRITES_STALLED -> List.of(Step.run("doctor"));
-            case ALARM,
-                    DISK_STALLED,
-                    CERTIFICATE_EXPIRES,
-                    CERTIFICATE_UNUSABLE,
-                    ACCEPTS_PLAIN,
-                    ACCEPTS_ANONYMOUS,
-                    CERTIFICATE_CONSTRAINT,
-                    RELOAD_FAILED,
-                    SNAPSHOT_DAMAGED,
-                    RULE_MATCHES_NOTHING -> List.of();
-            case FILES_LOST, DIRECTORY_LOST ->
-                node == null ? List.of() : new RescueAdvice(view).of(node);
-            case DIVERGED -> List.of(Step.run("log", "compare"));
-            case BACKUP_OVERDUE ->
-                List.of(
-                        Step.of("find the cause: systemctl status raftd-backup.timer raftd-backup"),
-                        Step.note("to make a backup now:").command("snapshot", "save", "backups/"));
-            case STATE_SIZE -> stateSize(node);
-            case HISTORY_SHORT ->
-                List.of(
-                        Step.of("give all nodes more free disk space"),
-                        Step.note("below feature level 4, the heap limits it too:")
-                                .command("feature-level", "raise"));
-            case OTHER_CLUSTER ->
-                List.of(Step.of(
-                        "remove its address from your endpoints; stop it only if it is yours"));
-            case LOW_DISK -> node == null ? List.of() : lowDisk(node);
-        };
+        return node == null ? List.of() : steps.apply(node);
     }
 
-    private List<Step> notFormed() {
+    List<Step> alarm() {
+        return alarmOr(List.of());
+    }
+
+    private List<Step> alarmOr(List<Step> otherwise) {
+        NodeAlarm alarm = NodeAlarm.behind(reason, view);
+        return alarm == null ? otherwise : alarm.steps();
+    }
+
+    List<Step> noLeader() {
+        return new RescueAdvice(view).before(members().noLeader());
+    }
+
+    List<Step> writesRefused() {
+        return new RescueAdvice(view).before(freeSpace());
+    }
+
+    List<Step> notServing() {
+        return List.of(Step.run("elections", "history", "--since", "10m"));
+    }
+
+    List<Step> askDoctor() {
+        return List.of(Step.run("doctor"));
+    }
+
+    List<Step> behind() {
+        return members().behind(id());
+    }
+
+    List<Step> damaged() {
+        return members().damaged(id());
+    }
+
+    List<Step> keepsFailing() {
+        return List.of(Step.deed(
+                Deed.MEND_DISK,
+                "check the disk of " + id() + ", and that its data directory outlasts a restart",
+                id()));
+    }
+
+    List<Step> lostData() {
+        return forNode(node -> node.isBeyondRepair() && view.quorum() != null
+                ? new RescueAdvice(view).of(node)
+                : alarm());
+    }
+
+    List<Step> diverged() {
+        return alarmOr(List.of(Step.run("log", "compare")));
+    }
+
+    List<Step> backupOverdue() {
+        return List.of(
+                Step.of("find the cause: systemctl status raftd-backup.timer raftd-backup"),
+                Step.note("to make a backup now:").command("snapshot", "save", "backups/"));
+    }
+
+    List<Step> historyShort() {
+        return List.of(
+                Step.of("give all nodes more free disk space"),
+                Step.note("below feature level 4, the heap limits it too:")
+                        .command("feature-level", "raise"));
+    }
+
+    List<Step> otherCluster() {
+        return List.of(
+                Step.of("remove its address from your endpoints; stop it only if it is yours"));
+    }
+
+    List<Step> notFormed() {
         if (view.has(Reason.Code.DAMAGED)) {
             return List.of(
                     Step.of("start the other members, or add their addresses with -e")
@@ -128,21 +135,32 @@ record ProblemAdvice(
         return new MemberAdvice(view);
     }
 
-    private List<Step> unreachable(NodeView node) {
-        Long silent = silentMs.apply(node);
-        return members().unreachable(node, silent == null || silent >= RESTART_MS);
+    List<Step> unreachable() {
+        return forNode(node -> {
+            Long silent = reader.silentMs().apply(node);
+            return members().unreachable(node, silent == null || silent >= RESTART_MS);
+        });
+    }
+
+    List<Step> stalled() {
+        return forNode(this::unstall);
     }
 
     /** If the entries have arrived, it is the disk that holds them up. */
-    private List<Step> stalled(NodeView node) {
+    private List<Step> unstall(NodeView node) {
         String id = node.name();
-        Step check = StallWatch.hasUnstoredEntries(node)
+        Step check = MemberLookup.hasUnstoredEntries(node)
                 ? Step.deed(Deed.MEND_DISK, "check the disk of " + id, id)
                 : members().linkToLeader("check its link to the leader", id);
         return List.of(check.thenRun("wait", "caught-up=" + id));
     }
 
-    private List<Step> cutOff(NodeView node) {
+    List<Step> cutOff() {
+        return forNode(
+                node -> Objects.requireNonNullElse(members().ifMoved(node), reconnect(node)));
+    }
+
+    private List<Step> reconnect(NodeView node) {
         Status status = node.status();
         if (status != null
                 && status.getLeader().equals(view.leader())
@@ -184,7 +202,11 @@ record ProblemAdvice(
         return withoutKeys * LEASE_BYTES > status.getStateSize() / 4;
     }
 
-    private List<Step> stateSize(@Nullable NodeView node) {
+    List<Step> stateSize() {
+        return alarmOr(makeRoom(MemberLookup.subject(view, reason)));
+    }
+
+    private List<Step> makeRoom(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
             return List.of(
                     Step.note(
@@ -216,7 +238,11 @@ record ProblemAdvice(
                                 node.name()));
     }
 
-    private List<Step> lowDisk(NodeView node) {
+    List<Step> lowDisk() {
+        return forNode(this::freeDisk);
+    }
+
+    private List<Step> freeDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {
             return List.of(Step.deed(Deed.FREE_DISK, free, node.name()));
@@ -228,7 +254,7 @@ record ProblemAdvice(
                     Step.note(risk + "writes fail."), Step.deed(Deed.FREE_DISK, free, node.name()));
         }
         risk += "writes fail until it hands over.";
-        return dashboard
+        return reader.hasKeys()
                 ? List.of(
                         Step.note(risk),
                         Step.of("press T to hand leadership to " + successor + ", then " + free))
@@ -250,44 +276,6 @@ record ProblemAdvice(
                         Objects.requireNonNullElse(NodeStateText.lag(node), Long.MAX_VALUE)))
                 .map(NodeView::name)
                 .orElse(null);
-    }
-
-    List<Step> noSpare() {
-        List<NodeView> usable = view.usableVoters();
-        List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
-        if (failed.isEmpty()) {
-            return List.of(Step.of(
-                    "do not stop " + view.leader() + " until the other voters reach each other"));
-        }
-        String until = Phrases.or(failed) + " is back";
-        if (MemberLookup.missingVoters(view).isEmpty()) {
-            until = Phrases.or(failed) + " works again";
-        } else if (view.members().stream()
-                .anyMatch(node -> node.isVoter()
-                        && !node.isReachable()
-                        && members().spareLearner(node) != null)) {
-            until = (usable.size() == 2 ? "a third" : "another") + " voter is up";
-        }
-        return List.of(Step.of("do not stop "
-                + (usable.isEmpty()
-                        ? "any node"
-                        : Phrases.or(MemberLookup.voters(view, usable::contains)))
-                + " until " + until));
-    }
-
-    /** Returns the error of each address, followed by the advice. */
-    List<Step> noAnswer() {
-        List<Step> steps = new ArrayList<>();
-        for (NodeView node : view.nodes()) {
-            steps.add(Step.note(node.address() + "  " + node.error()));
-        }
-        steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
-        view.nodes().stream()
-                .min(Comparator.comparingLong(
-                        node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
-                .ifPresent(node -> steps.add(Step.of("log in to a node and run:")
-                        .command("-e", node.address(), "health", "--local")));
-        return steps;
     }
 
     private List<Step> freeSpace() {

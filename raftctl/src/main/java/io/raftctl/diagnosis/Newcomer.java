@@ -1,4 +1,4 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -12,6 +12,8 @@ import io.raftd.text.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateLimit the largest state that it can hold, in bytes, or 0 if that is unknown
  */
 public record Newcomer(String id, String diskId, String address, long stateLimit) {
-    static Newcomer of(Joiner joiner) {
+    public static Newcomer of(Joiner joiner) {
         return new Newcomer(
                 joiner.getNode(),
                 Uuids.uuid(joiner.getDisk()).toString(),
@@ -66,6 +68,18 @@ public record Newcomer(String id, String diskId, String address, long stateLimit
                         .filter(each -> each.id.equals(member.id()))
                         .findFirst()
                         .orElse(null);
+    }
+
+    /**
+     * Returns whether this disk has answered in the place of a member, which then stands for both.
+     */
+    public static boolean standsIn(@Nullable String diskId, ClusterView view) {
+        return view.nodes().stream()
+                        .anyMatch(
+                                node -> node.isReachable() && Objects.equals(node.diskId(), diskId))
+                && view.members().stream()
+                        .flatMap(member -> Stream.ofNullable(inPlaceOf(member, view)))
+                        .anyMatch(each -> each.diskId.equals(diskId));
     }
 
     /** Returns whether it has this member's id, or else its address. */

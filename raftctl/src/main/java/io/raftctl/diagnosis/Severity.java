@@ -1,7 +1,7 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-/** The severity of a finding of {@code raftctl doctor}, from most to least severe. */
-enum Severity {
+/** The severity of a finding , from most to least severe. */
+public enum Severity {
     /** The cluster cannot serve requests, or data is at risk. */
     ERROR,
     /** The cluster serves requests, but is degraded or may fail soon. */

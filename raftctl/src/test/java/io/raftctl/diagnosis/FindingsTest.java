@@ -1,13 +1,15 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Steps;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Tests the problem descriptions and table cells that appear both in the dashboard and in
  * {@code raftctl status}.
  */
-class ClusterProblemsTest {
+class FindingsTest {
     private final FakeCluster cluster = new FakeCluster();
     private final Status.Builder n1 = cluster.node(1).status();
     private final Status.Builder n2 = cluster.node(2).status();
@@ -37,16 +39,20 @@ class ClusterProblemsTest {
 
     @Test
     void doesNotAdviseStartingANodeThatStillAnswersTheLeader() {
-        assertThat(ClusterProblems.of(view(n1, n2)).get(0).advice())
+        assertThat(new Findings(view(n1, n2)).causes().get(0).meaning())
                 .startsWith("It still answers the leader.");
     }
 
     @Test
     void dashboardMentionsALostDiskOnlyAfterAMinute() {
         ClusterView view = view(n1.clearPeers(), n2);
-        assertThat(ClusterProblems.forDashboard(view, node -> 3_000L).get(0).advice())
+        assertThat(Steps.labelled(
+                        new Findings(view, true, node -> 3_000L).causes().get(0).steps()))
                 .hasSize(1);
-        assertThat(ClusterProblems.forDashboard(view, node -> 60_000L).get(0).advice())
+        assertThat(Steps.labelled(new Findings(view, true, node -> 60_000L)
+                        .causes()
+                        .get(0)
+                        .steps()))
                 .endsWith("and then: raftctl member replace n3 n3");
     }
 
@@ -54,8 +60,8 @@ class ClusterProblemsTest {
     void advisesReplacingADeadVoterWithALearnerOnlyIfItDoesNotStart() {
         FakeNode n4 = cluster.start("n4");
         n1.clearPeers().addLearners(n4.info());
-        assertThat(ClusterProblems.of(view(n1, n2, n4.status().setCluster(n1.getCluster()))))
-                .flatExtracting(ClusterProblem::advice)
+        assertThat(new Findings(view(n1, n2, n4.status().setCluster(n1.getCluster()))).all())
+                .flatExtracting(finding -> Steps.labelled(finding.steps()))
                 .containsExactly(
                         "next: start raftd on that host, then: raftctl wait caught-up=n3",
                         "or let n4 take its place: raftctl member replace n3 n4",
@@ -65,7 +71,8 @@ class ClusterProblemsTest {
     @Test
     void advisesTransferToAVoterWithEnoughDiskSpace() {
         ClusterView view = view(n1.setDiskFreeBytes(9 << 20), n2.setDiskFreeBytes(9 << 20), n3);
-        assertThat(ClusterProblems.forDashboard(view, node -> null).get(0).advice())
+        assertThat(Steps.labelled(
+                        new Findings(view, true, node -> null).causes().get(0).steps()))
                 .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");
     }
 

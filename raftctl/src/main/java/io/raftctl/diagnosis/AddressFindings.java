@@ -1,7 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.cluster.MemberAdvice;
-import io.raftctl.cluster.MemberLookup;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Step;
@@ -10,15 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A check of {@code raftctl doctor} that finds members that have moved. A member has moved if its
- * actual address differs from its address in the Raft configuration.
+ * Finds members that have moved. A member has moved if its actual address differs from its address
+ * in the Raft configuration.
  */
-final class AddressCheck implements DoctorCheck {
-    @Override
-    public List<Finding> examine(ClusterFacts facts) {
+public final class AddressFindings {
+    private AddressFindings() {}
+
+    public static List<Finding> of(ClusterView view) {
         List<Finding> findings = new ArrayList<>();
-        for (NodeView member : facts.now().members()) {
-            String address = MemberLookup.newAddress(facts.now(), member);
+        for (NodeView member : view.members()) {
+            String address = MemberLookup.newAddress(view, member);
             if (address != null) {
                 findings.add(Finding.of(
                                 FindingCode.MOVED,
@@ -26,7 +26,7 @@ final class AddressCheck implements DoctorCheck {
                                 member.name() + " is at " + address
                                         + ", but its configured address is " + member.address(),
                                 Step.run("member", "update", member.name(), address))
-                        .advising(new MemberAdvice(facts.now()).moved(member, address))
+                        .advising(new MemberAdvice(view).moved(member, address))
                         .with("address", address)
                         .with("configAddress", member.address()));
             } else if (member.status() != null

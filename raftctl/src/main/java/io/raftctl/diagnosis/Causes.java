@@ -1,0 +1,105 @@
+package io.raftctl.diagnosis;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Decides which finding explains which, by the roles in {@link FindingCode}. */
+public final class Causes {
+    private final ClusterView view;
+    private final List<Cause> found = new ArrayList<>();
+
+    private Causes(ClusterView view) {
+        this.view = view;
+    }
+
+    /** Puts each finding into one cause. The worst cause comes first. */
+    public static List<Cause> of(ClusterView view, List<Finding> findings) {
+        Causes causes = new Causes(view);
+        findings.stream()
+                .sorted(Comparator.comparing(Finding::code)
+                        .thenComparing(finding ->
+                                finding.nodes().size() == 1 ? finding.nodes().get(0) : ""))
+                .forEach(causes::add);
+        return causes.found.stream()
+                .sorted(Comparator.comparing(Cause::severity))
+                .toList();
+    }
+
+    private void add(Finding finding) {
+        Stream<Cause> explaining = found.stream()
+                .filter(cause ->
+                        cause.findings().stream().anyMatch(each -> explains(each, finding)));
+        Optional<Cause> cause = explaining
+                .findFirst()
+                .or(() -> found.stream()
+                        .filter(each -> areAlike(each.root(), finding))
+                        .findFirst());
+        if (cause.isPresent()) {
+            found.set(found.indexOf(cause.get()), cause.get().with(finding));
+        } else {
+            found.add(new Cause(view, List.of(finding)));
+        }
+    }
+
+    private boolean explains(Finding cause, Finding effect) {
+        Traits.Role role = cause.code().traits.role;
+        boolean hinders = role == Traits.Role.FAULT
+                || role == Traits.Role.SYMPTOM && cause.code().severity() != Severity.NOTE;
+        boolean sameNode = !effect.nodes().isEmpty() && cause.nodes().containsAll(effect.nodes());
+        return switch (effect.code().traits.role) {
+            case OUTCOME ->
+                effect.code() == FindingCode.WRITES_REFUSED
+                        ? cause.code() == FindingCode.ALARM
+                                || cause.code() == FindingCode.FILES_LOST
+                        : hinders && hitsVoter(cause);
+            case SYMPTOM -> hinders && sameNode && !sparesLeadersLink(cause, effect);
+            case FAULT, PLAIN ->
+                sameNode && effect.code().traits.causes.contains(cause.code())
+                        || LinkFindings.includes(cause, effect) || occupiesAddress(cause, effect);
+        };
+    }
+
+    /** The advice for a missing member also deals with the empty node at its address. */
+private static boolean occupiesAddress(Finding missing, Finding newcomer) {
+Object address = missing.evidence().get("address");
+return missing.code() == FindingCode.UNREACHABLE && newcomer.code() == FindingCode.AUTOPILOT_BLOCKED && address != null && address.equals(newcomer.evidence().get("address"));
+}
+
+private boolean hitsVoter(Finding fault) {
+        return fault.nodes().stream()
+                .flatMap(id -> view.allCalled(id).stream())
+                .anyMatch(NodeView::isVoter);
+    }
+
+    /** Broken links explain why a node is behind only if that to the leader is among them. */
+    private boolean sparesLeadersLink(Finding cause, Finding symptom) {
+        String leader = view.leader();
+        return cause.nodes().size() > 1
+                && leader != null
+                && (cause.code() != FindingCode.NO_CONNECTION
+                        || !cause.nodes().contains(leader)
+                        || symptom.nodes().contains(leader));
+    }
+
+    /** Returns whether two findings say the same of two nodes, apart from numbers. */
+    private static boolean areAlike(Finding one, Finding other) {
+        return one.code() == other.code()
+                && one.nodes().size() == 1
+                && other.nodes().size() == 1
+                && !one.nodes().equals(other.nodes())
+                && !one.code().isDivergence()
+                && pattern(one).equals(pattern(other));
+    }
+
+    private static String pattern(Finding finding) {
+        return finding.brief()
+                .replaceAll("\\b" + Pattern.quote(finding.nodes().get(0)) + "\\b|[\\d.]+", "");
+    }
+}

@@ -1,0 +1,134 @@
+package io.raftctl.diagnosis;
+
+import io.raftd.client.view.BrokenLink;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.text.Deed;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports the broken links between members that answer, one by one and as a whole. */
+public final class LinkFindings {
+    private LinkFindings() {}
+
+    /** Returns a finding for each pair, and those that sum them up. */
+    public static List<Finding> of(ClusterView view, List<BrokenLink> links) {
+        List<Finding> findings = new ArrayList<>();
+        for (BrokenLink link : links) {
+            boolean oneWay = links.stream().noneMatch(link::isReverseOf);
+            // AddressFindings reports a member that has moved, once for all its links.
+            boolean moved = link.misdirected() && MemberLookup.newAddress(view, link.to()) != null;
+            boolean twice = link.from().name().compareTo(link.to().name()) > 0
+                    && links.stream()
+                            .anyMatch(back -> back.isReverseOf(link)
+                                    && !back.misdirected()
+                                    && !link.misdirected());
+            if (!moved && !twice) {
+                findings.add(unconnected(view, link, oneWay));
+            }
+        }
+        Split split = Split.of(view, links);
+        if (split != null) {
+            findings.add(split.finding());
+        }
+        List<BrokenLink> rest = links.stream()
+                .filter(link -> Split.isOfNetwork(link) && (split == null || !split.divides(link)))
+                .toList();
+        if (pairs(rest).size() > 1) {
+            findings.add(several(view, rest));
+        }
+        return findings;
+    }
+
+    private static Finding unconnected(ClusterView view, BrokenLink link, boolean oneWay) {
+        return Finding.of(
+                        FindingCode.NO_CONNECTION,
+                        List.of(link.from().name(), link.to().name()),
+                        link.reason().message(),
+                        Step.run("-e", link.from().actualAddress(), "status", "-o", "wide"))
+                .advising(new MemberAdvice(view).link(link))
+                .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
+                .with("from", link.from().name())
+                .with("to", link.to().name())
+                .with("cause", link.cause())
+                .with("oneWay", oneWay);
+    }
+
+    /** Returns whether a finding that sums up links includes that of another finding. */
+    static boolean includes(Finding whole, Finding link) {
+        return link.code() == FindingCode.NO_CONNECTION
+                && whole.evidence().get("links") instanceof List<?> pairs
+                && pairs.contains(pair(link.nodes().stream()));
+    }
+
+    static List<String> pairs(List<BrokenLink> links) {
+        return links.stream()
+                .map(link -> pair(Stream.of(link.from().name(), link.to().name())))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static String pair(Stream<String> ends) {
+        return ends.sorted().collect(Collectors.joining("/"));
+    }
+
+    private static Finding several(ClusterView view, List<BrokenLink> links) {
+        List<String> ends =
+                names(links.stream().flatMap(link -> Stream.of(link.from(), link.to())));
+        Map<List<String>, List<String>> sources = new LinkedHashMap<>();
+        for (String from : names(links.stream().map(BrokenLink::from))) {
+            List<String> targets = names(links.stream()
+                    .filter(link -> link.from().name().equals(from))
+                    .map(BrokenLink::to));
+            sources.computeIfAbsent(targets, unused -> new ArrayList<>()).add(from);
+        }
+        List<String> clauses = new ArrayList<>();
+        sources.forEach((to, from) -> {
+            if (!to.equals(sources.get(from))) {
+                clauses.add(Phrases.and(from) + " cannot connect to " + Phrases.or(to));
+            } else if (from.get(0).compareTo(to.get(0)) < 0) {
+                clauses.add("no link works between " + String.join(" ", from) + " and "
+                        + String.join(" ", to));
+            }
+        });
+        List<String> bridges = names(view.members().stream()
+                .filter(node -> node.isReachable()
+                        && view.brokenLinks().stream()
+                                .noneMatch(link ->
+                                        link.from().equals(node) || link.to().equals(node))));
+        List<Step> steps = new ArrayList<>();
+        if (sources.size() == 1) {
+            steps.add(Step.note("The error is: " + links.get(0).cause()));
+        }
+        if (!bridges.isEmpty()) {
+            steps.add(
+                    Step.note(Phrases.and(bridges) + " can reach them all, so this is no split."));
+        }
+        NodeView target = links.get(0).to();
+        steps.add(Step.deed(
+                Deed.MEND_LINK,
+                links.stream().allMatch(link -> link.to().equals(target))
+                        ? "check the firewall in front of " + target.actualAddress()
+                        : "check the network and the firewalls between them",
+                ends));
+        return Finding.of(
+                        FindingCode.BROKEN_LINKS,
+                        ends,
+                        String.join("; ", clauses),
+                        Step.run("status", "-o", "wide"))
+                .advising(steps)
+                .with("links", pairs(links));
+    }
+
+    static List<String> names(Stream<NodeView> nodes) {
+        return nodes.map(NodeView::name).distinct().sorted().toList();
+    }
+}

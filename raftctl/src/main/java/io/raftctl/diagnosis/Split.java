@@ -1,0 +1,165 @@
+package io.raftctl.diagnosis;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.client.view.BrokenLink;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.names.NodeRole;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A split of the network, as the members that answer report it: no link between two sides works in
+ * either direction.
+ *
+ * @param sides that of the leader first, and then the larger ones
+ */
+public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView>> sides) {
+    /** The errors of a peer that was reached. */
+    private static final Pattern REJECTION =
+            Pattern.compile("^refused, |certificate|TLS|feature level");
+
+    /** Returns null unless the reports show sides. */
+    public static @Nullable Split of(ClusterView view) {
+        return of(view, view.brokenLinks());
+    }
+
+    static @Nullable Split of(ClusterView view, List<BrokenLink> broken) {
+        List<BrokenLink> links = broken.stream().filter(Split::isOfNetwork).toList();
+        if (links.isEmpty()) {
+            return null;
+        }
+        List<NodeView> left = new ArrayList<>(view.members());
+        left.removeIf(node ->
+                node.status() == null || node.status().getConfigIndex() == 0 || node.isDamaged());
+        left.sort(Comparator.comparing(NodeView::name));
+        List<List<NodeView>> sides = new ArrayList<>();
+        while (!left.isEmpty()) {
+            List<NodeView> side = new ArrayList<>(List.of(left.remove(0)));
+            for (int i = 0; i < side.size(); i++) {
+                NodeView node = side.get(i);
+                side.addAll(left.stream()
+                        .filter(other -> !fails(node, other, links) || !fails(other, node, links))
+                        .toList());
+                left.removeAll(side);
+            }
+            sides.add(side);
+        }
+        sides.sort(Comparator.comparing((List<NodeView> side) -> !side.contains(view.leaderNode()))
+                .thenComparing(side -> -side.size()));
+        return sides.size() > 1 ? new Split(view, links, sides) : null;
+    }
+
+    static boolean isOfNetwork(BrokenLink link) {
+        return !link.misdirected() && !REJECTION.matcher(link.cause()).find();
+    }
+
+    private static boolean fails(NodeView from, NodeView to, List<BrokenLink> links) {
+        return links.stream()
+                .anyMatch(link -> link.from().equals(from) && link.to().equals(to));
+    }
+
+    /** Returns the number of the node's side from 0, or the number of sides if it is on none. */
+    public int sideOf(NodeView node) {
+        return (int) sides.stream().takeWhile(side -> !side.contains(node)).count();
+    }
+
+    boolean divides(BrokenLink link) {
+        return sideOf(link.from()) != sideOf(link.to());
+    }
+
+    public boolean hasQuorum(List<NodeView> side) {
+        return view.voters()
+                        .surplus(node -> side.contains(node)
+                                || node.witness() != null
+                                        && side.contains(view.member(node.witness())))
+                >= 0;
+    }
+
+    Finding finding() {
+        List<BrokenLink> across = links.stream().filter(this::divides).toList();
+        List<String> labels = sides.stream()
+                .map(side -> String.join(" ", LinkFindings.names(side.stream())))
+                .toList();
+        int width = labels.stream().mapToInt(String::length).max().orElseThrow();
+        List<Step> steps = new ArrayList<>();
+        if (sides.stream().anyMatch(this::hasQuorum)) {
+            for (int i = 0; i < sides.size(); i++) {
+                steps.add(Step.note(labels.get(i)
+                        + " ".repeat(width - labels.get(i).length() + 2)
+                        + fate(sides.get(i))));
+            }
+        } else {
+            steps.add(Step.note("No side has a quorum, so nothing commits."));
+        }
+        List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
+        steps.add(Step.deed(Deed.MEND_LINK, "check the network between the sides", all));
+        long ms = across.stream().mapToLong(Split::downMs).min().orElse(0) / 1000 * 1000;
+        return Finding.of(
+                        FindingCode.NETWORK_SPLIT,
+                        all,
+                        "the network is split: " + String.join(" | ", labels)
+                                + (ms == 0 ? "" : ", for " + Phrases.duration(ms)),
+                        Step.run("status", "-o", "wide"))
+                .advising(steps)
+                .with("sides", labels)
+                .with("links", LinkFindings.pairs(across));
+    }
+
+    private static long downMs(BrokenLink link) {
+        return status(link.from()).getBrokenLinksList().stream()
+                .filter(each -> each.getDisk().equals(status(link.to()).getDisk()))
+                .mapToLong(Status.BrokenLink::getDownMs)
+                .max()
+                .orElse(0);
+    }
+
+    private String fate(List<NodeView> side) {
+        if (hasQuorum(side)) {
+            return (side.size() == 1 ? "has" : "have") + " a quorum"
+                    + (view.leader() == null
+                            ? ", but no leader yet."
+                            : "; " + view.leader() + " leads term " + view.term() + ".");
+        }
+        Status longest = side.stream()
+                .map(Split::status)
+                .max(Comparator.comparingLong(Status::getLastIndex))
+                .orElseThrow();
+        String deposed = side.stream()
+                .map(Split::status)
+                .filter(status -> NodeRole.LEADER.is(status.getRole()))
+                .map(status -> "; " + status.getNode() + " still thinks that it leads term "
+                        + status.getTerm())
+                .findFirst()
+                .orElse("");
+        long held = longest.getLastIndex()
+                - side.stream()
+                        .mapToLong(node -> status(node).getCommitIndex())
+                        .max()
+                        .orElseThrow();
+        NodeView leader = view.leaderNode();
+        // The leader may have some of them, which only a comparison of the logs shows.
+        boolean loses = deposed.isEmpty()
+                && held > 0
+                && leader != null
+                && longest.getLastTerm() < status(leader).getTerm();
+        return "cannot commit" + deposed
+                + (loses
+                        ? ", and will drop up to "
+                                + Phrases.count(held, "uncommitted entry", "uncommitted entries")
+                        : "")
+                + ".";
+    }
+
+    private static Status status(NodeView node) {
+        return requireNonNull(node.status());
+    }
+}

@@ -1,0 +1,133 @@
+package io.raftctl.sim;
+
+import static io.raftctl.sim.Workstation.strings;
+import static io.raftctl.sim.Workstation.text;
+import static java.util.Objects.requireNonNull;
+
+import com.google.gson.JsonObject;
+import io.raftd.raft.model.Member;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that one trouble is told as one cause, that this comes first, and that no second trouble
+ * is hidden behind it.
+ */
+record CauseCheck(Truth truth, Workstation raftctl) {
+    private static final List<String> NETWORK =
+            List.of("NETWORK_SPLIT", "BROKEN_LINKS", "NO_CONNECTION");
+    private static final List<String> ABSENCE =
+            List.of("UNREACHABLE", "LOST_DISK", "DAMAGED", "REMOVED_ANSWERS");
+    private static final List<String> NO_SPACE = List.of("ALARM", "LOW_DISK");
+
+    /** {@code only} is the one trouble that the cluster has had, or null if more has happened. */
+    void check(Troubles.@Nullable Kind only) {
+        truth.troubles().awaitSteady();
+        Workstation.Result doctor = raftctl.run("doctor");
+        List<JsonObject> causes = doctor.objects("causes").stream()
+                .filter(cause -> !text(cause, "severity").equals("NOTE"))
+                .toList();
+        if (doctor.json().has("error")
+                || names(causes, List.of("NOT_FORMED"))
+                || truth.troubles().hasAutopilotActedSince(doctor.startedAt())) {
+            return;
+        }
+        Violation.unless(
+                only == null
+                        || causes.isEmpty()
+                        || causes.size() == 1
+                                && names(doctor.objects("causes").subList(0, 1), codes(only)),
+                "One trouble is not one cause, %s: %s",
+                only,
+                doctor);
+        for (Member member : truth.committed().members()) {
+            for (List<String> codes :
+                    truth.isKnown(member) ? faults(member) : List.<List<String>>of()) {
+                Violation.unless(
+                        names(causes, codes, truth.machine(member)),
+                        "A cause is hidden, %s of %s: %s",
+                        codes,
+                        member,
+                        doctor);
+            }
+        }
+        for (Troubles.BadLink link : truth.troubles().links()) {
+            Violation.unless(
+                    !link.cut()
+                            || !truth.isInPlace(link.from())
+                            || !truth.isInPlace(link.to())
+                            || names(causes, NETWORK, link.from(), link.to()),
+                    "A cause is hidden, the link from %s to %s: %s",
+                    link.from().id(),
+                    link.to().id(),
+                    doctor);
+        }
+        causes.stream()
+                .filter(cause -> text(cause, "code").equals("NETWORK_SPLIT"))
+                .forEach(this::checkSides);
+    }
+
+    private static List<String> codes(Troubles.Kind kind) {
+        return switch (kind) {
+            case CRASH, DESTRUCTION, PAUSE, REUSED_ADDRESS -> List.of("UNREACHABLE");
+            case FREEZE -> List.of("SLOW_DISK");
+            case ONE_WAY_LINK, CUT_LINK -> List.of("NO_CONNECTION", "NETWORK_SPLIT");
+            case ISOLATION, PARTITION -> List.of("NETWORK_SPLIT");
+            case SLOW_LINKS ->
+                List.of("LAGGING", "STALLED", "TRANSFER_STALLED", "LATE_CONTACT", "CUT_OFF");
+            case HUNG_DISK, SLOW_DISK -> List.of("DISK_STALLED", "SLOW_DISK");
+            case FULL_DISK -> List.of("ALARM", "LOW_DISK", "UNREACHABLE");
+            case WIPE -> List.of("LOST_DISK");
+            case DAMAGE -> List.of("UNREACHABLE", "DAMAGED", "SNAPSHOT_DAMAGED");
+            case NEW_ADDRESS, SWAPPED_ADDRESSES -> List.of("MOVED");
+            case SMALL_HEAP -> List.of("STATE_SIZE", "UNREACHABLE");
+            case CLOCK_JUMP -> List.of("CLOCK_OFFSET");
+        };
+    }
+
+    /** Returns, for each fault of a member, the codes that may tell it. */
+    private List<List<String>> faults(Member member) {
+        SimNode node = truth.machine(member);
+        if (!truth.answers(member.replica())) {
+            return List.of(ABSENCE);
+        }
+        List<List<String>> faults = new ArrayList<>();
+        if (node.isDiskHung()) {
+            faults.add(List.of("DISK_STALLED"));
+        }
+        if (requireNonNull(node.status()).alarms().full()) {
+            faults.add(NO_SPACE);
+        }
+        if (!node.address().equals(member.address())) {
+            faults.add(List.of("MOVED"));
+        }
+        return faults;
+    }
+
+    private static boolean names(List<JsonObject> causes, List<String> codes, SimNode... nodes) {
+        return causes.stream()
+                .anyMatch(cause -> codes.contains(text(cause, "code"))
+                        && Stream.of(nodes)
+                                .map(SimNode::id)
+                                .allMatch(strings(cause, "nodes")::contains));
+    }
+
+    private void checkSides(JsonObject split) {
+        List<SimNode> earlier = new ArrayList<>();
+        for (String side : text(split, "message").replaceFirst(".*: ", "").split(" [|] ", -1)) {
+            List<SimNode> nodes =
+                    Stream.of(side.split(" ", -1)).map(truth.world()::node).toList();
+            Violation.unless(
+                    nodes.stream()
+                            .noneMatch(node -> earlier.stream()
+                                    .anyMatch(other -> truth.areLinked(node, other))),
+                    "The sides are invented: %s",
+                    split);
+            earlier.addAll(nodes);
+        }
+    }
+}
