@@ -30,6 +30,9 @@ final class InventoryReader {
     private static final Pattern ARCHIVED_SEGMENT =
             Pattern.compile(ArchivedFiles.DIRECTORY + "/0(\\d{19})-0(\\d{19})\\.log");
 
+    private static final Pattern INSTALL_MARK =
+            Pattern.compile(ArchivedFiles.DIRECTORY + "/00(\\d{18})\\.installed");
+
     /** The last index of the active segment. */
     private static final long ACTIVE = Long.MAX_VALUE;
 
@@ -52,6 +55,7 @@ final class InventoryReader {
         List<String> useless = new ArrayList<>();
         List<LogFile> segments = segments(files, names, useless);
         long firstIndex = segments.isEmpty() ? Long.MAX_VALUE : segments.get(0).firstIndex();
+        long oldestBase = oldestBase(names, firstIndex, useless);
         List<StateFile> snapshots = new ArrayList<>();
         if (firstIndex == 1) {
             addEmptyState(files, segments.get(0), snapshots);
@@ -60,7 +64,7 @@ final class InventoryReader {
             if (!file.startsWith(DirectoryLayout.LOG)
                     && SnapshotHeader.name(baseName(file)) != null) {
                 StateFile state = snapshot(files, file);
-                if (state != null && (!state.archived() || state.index() >= firstIndex - 1)) {
+                if (state != null && (!state.archived() || state.index() >= oldestBase)) {
                     snapshots.add(state);
                 } else if (isArchived(file)) {
                     useless.add(file);
@@ -69,6 +73,22 @@ final class InventoryReader {
         }
         snapshots.sort(Comparator.comparingLong(StateFile::index));
         return new Inventory(segments, snapshots, useless);
+    }
+
+    /** An archived snapshot counts only if the log continues it, and no install has followed it. */
+    private static long oldestBase(List<String> names, long firstIndex, List<String> useless) {
+        long oldest = firstIndex - 1;
+        for (String file : names) {
+            Matcher mark = INSTALL_MARK.matcher(file);
+            if (mark.matches()) {
+                long index = Long.parseLong(mark.group(1));
+                oldest = Math.max(oldest, index);
+                if (index < firstIndex) {
+                    useless.add(file);
+                }
+            }
+        }
+        return oldest;
     }
 
     /** Lists until two listings agree. A single one can miss a moving file, and so show a gap. */

@@ -2,7 +2,6 @@ package io.raftd.storage.file;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.Locale;
 
 /** Names the files in the directory {@code archive}, and moves files there. */
@@ -21,24 +20,9 @@ public final class ArchivedFiles {
         return DIRECTORY + file.substring(file.lastIndexOf('/'));
     }
 
-    /**
-     * Durably deletes the archived snapshots. The archive is optional, so this gives up on one that
-     * is inaccessible, of which each pruning warns.
-     */
-    public static void deleteSnapshots(DataFiles files) throws IOException {
-        try {
-            for (String name : files.list(DIRECTORY)) {
-                if (name.endsWith(".snap")) {
-                    files.delete(DIRECTORY + "/" + name);
-                    files.fsyncDirectory(DIRECTORY);
-                }
-            }
-        } catch (FileSystemException e) {
-            if (e instanceof NoSuchFileException) {
-                // A pruning was faster.
-                deleteSnapshots(files);
-            }
-        }
+    /** Returns the name of the empty file which says that the leader's snapshot was installed. */
+    public static String installMark(long index) {
+        return String.format(Locale.ROOT, "%s/%020d.installed", DIRECTORY, index);
     }
 
     /**

@@ -25,6 +25,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -78,9 +79,6 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /** The {@code .part} file that is known to have lost nothing in a failed fsync. */
     private @Nullable String trustedPart;
 
-    /** The snapshots before this index may hold a wrong state, so they are not archived. */
-    private volatile long trustedFrom;
-
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
             DataFiles files, FormatGuard format, DiskRoom room, HistoryDirectory history) {
@@ -98,8 +96,6 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public void setCluster(UUID id, @Nullable Snapshot stored) {
         cluster = id;
         newest = stored;
-        // The last process may have ended in an install.
-        trustedFrom = newestIndex();
         newestFile = stored == null
                 ? null
                 : new NewestFile(stored, new FailStopFiles(files).stat(file(stored)));
@@ -441,8 +437,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             files.delete(part);
             return false;
         }
-        distrustBefore(snapshot.index());
         history.markReceived(snapshot.index());
+        markInstall(snapshot.index());
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
         format.admit(new FailStopFiles(files), snapshot.point().configuration().featureLevel());
@@ -458,12 +454,22 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     /**
-     * Gives up the node's own snapshots. The leader's may be the cure for a wrong state, which a
-     * backup of the past or a fallback would otherwise bring back.
+     * Makes the archive give up the node's own snapshots. The leader's may be the cure for a wrong
+     * state, which a backup of the past or a fallback would otherwise bring back.
      */
-    private void distrustBefore(long index) throws IOException {
-        trustedFrom = index;
-        ArchivedFiles.deleteSnapshots(files);
+    private void markInstall(long index) throws IOException {
+        if (!archiving || newest == null) {
+            return;
+        }
+        try {
+            files.createDirectory(ArchivedFiles.DIRECTORY);
+            files.create(ArchivedFiles.installMark(index));
+            files.release(ArchivedFiles.installMark(index));
+        } catch (FileSystemException unwritable) {
+            // No snapshot can move there either, and an optional archive must not stop a catch-up.
+            return;
+        }
+        files.fsyncDirectory(ArchivedFiles.DIRECTORY);
     }
 
     @Override
@@ -564,7 +570,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String newer = namePrefix(last.index() + 1);
         parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
         for (String file : gone) {
-            if (archiving && !file.endsWith(PART) && file.compareTo(namePrefix(trustedFrom)) > 0) {
+            if (archiving && !file.endsWith(PART)) {
                 ArchivedFiles.moveOrDelete(files, file, ArchivedFiles.snapshot(file));
             } else {
                 files.delete(file);
