@@ -389,7 +389,7 @@ final class RoutingTable {
         peer.disk = welcome.getDisk();
         peer.address = "";
         peer.relays = welcome.getRelays();
-        if (choice.chosen().isEmpty()) {
+        if (choice.chosen().isEmpty() || choice.own().isEmpty()) {
             firstNamedAt = now;
         }
         heard(to, welcome);

@@ -64,7 +64,9 @@ final class BenchSession {
         try (ClusterClient client = client()) {
             Failure.check(client.barrier());
             cluster = client.cluster();
-            new StoredKeys(client, keys).checkUnused(emptyValues);
+            StoredKeys stored = new StoredKeys(client, keys);
+            stored.checkUnused(emptyValues);
+            stored.checkOneCluster();
         }
         if (keep) {
             globals.get().invocation().changed();
@@ -169,6 +171,6 @@ final class BenchSession {
     }
 
     private ClusterClient client() {
-        return new ClusterClient(reach(), cluster, new ClusterMemory());
+        return new ClusterClient(reach(), cluster, ClusterMemory.strict());
     }
 }

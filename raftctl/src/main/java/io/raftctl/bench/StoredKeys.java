@@ -65,7 +65,19 @@ final class StoredKeys {
         // Wait by deleting a key that does not exist. The delete follows the pending writes in the
         // log, so its answer proves that they have been applied. A read would not prove this,
         // because a read can overtake pending writes.
-        Failure.check(client.delete(ByteString.copyFromUtf8("bench/" + UUID.randomUUID())));
+        Failure.check(deleteNothing());
+    }
+
+    /** Fails if the endpoints lead to two clusters. Other errors are the benchmark's to count. */
+    void checkOneCluster() {
+        Outcome outcome = deleteNothing();
+        if (outcome.code() == ErrorCode.MISMATCH) {
+            throw Failure.of(outcome);
+        }
+    }
+
+    private Outcome deleteNothing() {
+        return client.delete(ByteString.copyFromUtf8("bench/" + UUID.randomUUID()));
     }
 
     /** Deletes each key whose value matches the predicate. Returns the number of deleted keys. */

@@ -174,7 +174,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns what clients have learned about the cluster. */
-    ClusterMemory memory() {
+    public ClusterMemory memory() {
         // If a command in the shell names its own endpoints, they may belong to a different
         // cluster. Such a command must not use the shared cache.
         return Objects.equals(endpoints, memoryEndpoints) ? memory : ClusterMemory.strict();

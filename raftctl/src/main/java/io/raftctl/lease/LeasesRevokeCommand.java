@@ -8,7 +8,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.ClusterMemory;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LeaseList;
@@ -18,7 +17,6 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +64,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
             List<LeaseList.Entry> chosen = choose(new LeasePages(client), named);
             if (!dryRun && !chosen.isEmpty()) {
                 globals().confirmation().ask("Revoke " + describe(chosen) + "?");
-                chosen = revoke(chosen, client.cluster());
+                chosen = revoke(chosen);
             }
             print(chosen);
             return 0;
@@ -89,12 +87,12 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
     }
 
     /** Returns the leases that were revoked. Others have ended or got a key in the meantime. */
-    private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases, @Nullable UUID cluster) {
+    private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases) {
         List<LeaseList.Entry> revoked = new ArrayList<>();
         try (AsyncClient client = new AsyncClient(
                         globals().clients().reach(Globals.REQUEST_TIMEOUT),
-                        cluster,
-                        new ClusterMemory());
+                        globals().connection().cluster(),
+                        globals().connection().memory());
                 ProgressReporter progress = globals().progress()) {
             for (int from = 0; from < leases.size(); from += AT_ONCE) {
                 Failure.checkInterrupted();
