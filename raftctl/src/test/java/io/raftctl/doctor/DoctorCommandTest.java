@@ -106,13 +106,19 @@ class DoctorCommandTest {
                 .hasToString("{\"kind\":\"next\",\"text\":\"reduce other load on that disk,"
                         + " or use a faster disk\",\"deed\":\"mend_disk\",\"nodes\":[\"n2\"],"
                         + "\"arguments\":[]}");
+        assertThat(json.remove("causes")
+                        .getAsJsonArray()
+                        .get(0)
+                        .getAsJsonObject()
+                        .keySet())
+                .containsExactly("code", "severity", "nodes", "message", "meaning", "steps");
         assertThat(json)
                 .hasToString("{\"schema\":1,\"verdict\":\"degraded\",\"health\":\"healthy\","
                         + "\"nodesAsked\":3,"
                         + "\"nodesAnswered\":3,\"findings\":[{\"code\":\"SLOW_DISK\","
                         + "\"severity\":\"WARNING\",\"nodes\":[\"n2\"],\"message\":\"1% of the"
                         + " fsyncs on n2 take 152 ms or longer\","
-                        + "\"evidence\":"
+                        + "\"cause\":0,\"evidence\":"
                         + "{\"forceP99Us\":152000,\"limitUs\":100000},\"next\":\"raftctl status -o"
                         + " wide\"}],\"checks\":[\"health\",\"addresses\",\"leader\",\"state\","
                         + "\"history\",\"configuration\",\"hosts\",\"strangers\","

@@ -175,8 +175,9 @@ class AdviceIT {
             writer.awaitMore(20);
             fault.execute();
             await().atMost(ProcessCluster.BOUND)
-                    .untilAsserted(() ->
-                            assertThat(cluster.inside("doctor").out()).contains(" " + code + ": "));
+                    .untilAsserted(() -> assertThat(
+                                    cluster.inside("doctor", "-o", "wide").out())
+                            .contains(" " + code + ": "));
 
             new AdviceFollower(cluster, deeds).repair();
 
@@ -185,7 +186,7 @@ class AdviceIT {
         }
         keys.check();
         cluster.awaitAll("healthy", "member-count=3");
-        assertThat(cluster.inside("doctor").out())
+        assertThat(cluster.inside("doctor", "-o", "wide").out())
                 .doesNotContain(" " + code + ": ", "FAULTS_INJECTED");
         assertThat(cluster.nodes())
                 .filteredOn(id -> cluster.get(id).isAlive())

@@ -1,0 +1,175 @@
+package io.raftctl.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Sighting;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Status;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks how broken links among five voters are told. n5 leads those that it reaches. */
+class CausesTest {
+    private final List<Status.Builder> nodes =
+            IntStream.rangeClosed(1, 5).mapToObj(CausesTest::node).toList();
+
+    private static MemberInfo member(int number) {
+        return MemberInfo.newBuilder()
+                .setNode("n" + number)
+                .setDisk(Uuids.bytes(new UUID(0, number)))
+                .setAddress("10.0.0." + number + ":7001")
+                .setVoter(true)
+                .build();
+    }
+
+    private static Status.Builder node(int number) {
+        MemberInfo self = member(number);
+        return Status.newBuilder()
+                .setNode(self.getNode())
+                .setDisk(self.getDisk())
+                .setAddress(self.getAddress())
+                .setCluster(Uuids.bytes(new UUID(9, 9)))
+                .setState("member")
+                .setRole(number == 5 ? "leader" : "follower")
+                .setLeader("n5")
+                .setTerm(2)
+                .setLastTerm(2)
+                .setConfigIndex(1)
+                .setCommitIndex(9)
+                .setLastIndex(9)
+                .setDiskFreeBytes(1L << 40)
+                .addAllVoters(
+                        IntStream.rangeClosed(1, 5).mapToObj(CausesTest::member).toList());
+    }
+
+    /** Breaks the links from each digit's node to each other digit's. */
+    private void cut(String sources, String targets, String error) {
+        for (char from : sources.toCharArray()) {
+            for (char to : targets.toCharArray()) {
+                MemberInfo peer = member(to - '0');
+                Status.Builder node =
+                        nodes.get(from - '1').addProblems(peer.getNode() + ": " + error);
+                node.addBrokenLinksBuilder()
+                        .setDisk(peer.getDisk())
+                        .setAddress(peer.getAddress())
+                        .setCause(error)
+                        .setDownMs(12_300);
+                if (to == '5') {
+                    node.setLeader("");
+                }
+            }
+        }
+    }
+
+    private void separate(String one, String other) {
+        cut(one, other, "timed out");
+        cut(other, one, "timed out");
+    }
+
+    private List<Cause> causes(int answering) {
+        for (Status.Builder peer : nodes.subList(0, 4)) {
+            nodes.get(4)
+                    .addPeersBuilder()
+                    .setNode(peer.getNode())
+                    .setDisk(peer.getDisk())
+                    .setMatchIndex(9)
+                    .setRecentlyActive(peer.getLeader().equals("n5"));
+        }
+        List<Sighting> sightings = nodes.stream()
+                .map(node -> nodes.indexOf(node) < answering
+                        ? Sighting.answered(node.getAddress(), node.build(), 0)
+                        : Sighting.failed(node.getAddress(), "no answer"))
+                .toList();
+        return new Findings(ClusterView.of(sightings, ClusterView.LAG_BY_TIME)).causes();
+    }
+
+    private List<String> told(int answering) {
+        List<Cause> causes = causes(answering);
+        assertThat(causes).hasSize(1);
+        return Stream.concat(Stream.of(causes.get(0).brief()), causes.get(0).meaning().stream())
+                .toList();
+    }
+
+    @Test
+    void twoSides() {
+        separate("12", "345");
+        nodes.get(0).setTerm(1).setLastTerm(1).setLastIndex(100);
+        assertThat(told(5))
+                .containsExactly(
+                        "The network is split: n3 n4 n5 | n1 n2, for 12 s",
+                        "n3 n4 n5  have a quorum; n5 leads term 2.",
+                        "n1 n2     cannot commit, and will drop up to 91 uncommitted entries.",
+                        "One more failure stops all writes.");
+    }
+
+    @Test
+    void deposedLeaderIsNamed() {
+        separate("12", "345");
+        nodes.get(0).setTerm(1).setRole("leader").setLeader("n1");
+        assertThat(told(5))
+                .contains("n1 n2     cannot commit; n1 still thinks that it leads term 1.");
+    }
+
+    @Test
+    void threeSides() {
+        separate("12", "345");
+        separate("34", "5");
+        assertThat(told(5))
+                .containsExactly(
+                        "The network is split: n1 n2 | n3 n4 | n5, for 12 s",
+                        "No side has a quorum, so nothing commits.");
+    }
+
+    @Test
+    void bridgeIsNoSplit() {
+        separate("12", "45");
+        assertThat(told(5))
+                .startsWith(
+                        "No link works between n1 n2 and n4 n5",
+                        "n3 can reach them all, so this is no split.");
+    }
+
+    @Test
+    void oneWayLink() {
+        cut("1", "2", "timed out");
+        assertThat(told(5))
+                .startsWith("n1 cannot connect to n2: timed out", "The opposite direction works.");
+    }
+
+    @Test
+    void portThatNobodyReaches() {
+        cut("1245", "3", "timed out");
+        assertThat(told(5)).startsWith("n1, n2, n4 and n5 cannot connect to n3");
+    }
+
+    @Test
+    void silentMajorityMayStillWork() {
+        separate("12", "345");
+        assertThat(told(2))
+                .startsWith("n3, n4 and n5 are unreachable: no answer")
+                .endsWith("They may be down, or still take writes behind a split of the network.");
+    }
+
+    @Test
+    void rejectedCertificateIsNoSplit() {
+        cut("1", "2345", "the certificate has expired");
+        cut("2345", "1", "the certificate has expired");
+        assertThat(causes(5))
+                .isNotEmpty()
+                .allMatch(cause -> cause.message().contains("has expired"));
+    }
+
+    @Test
+    void splitHidesNoStalledDisk() {
+        separate("12", "345");
+        nodes.get(0).addAlarms("DISK_STALLED");
+        assertThat(causes(5))
+                .extracting(cause -> cause.root().code())
+                .containsExactly(FindingCode.DISK_STALLED, FindingCode.NETWORK_SPLIT);
+    }
+}
