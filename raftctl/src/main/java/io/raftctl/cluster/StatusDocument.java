@@ -168,7 +168,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                     .toList());
             (cause.isCritical()
                             ? Steps.labelled(steps).stream()
-                            : Stream.ofNullable(Steps.firstLine(steps))).filter(line -> !cause.brief().endsWith(line))
+                            : Stream.ofNullable(Steps.firstLine(steps)))
+                    .filter(line -> !cause.brief().endsWith(line))
                     .forEach(line -> page.line("  " + line));
         }
         page.line("More advice: " + commands.address(Step.run("doctor")));

@@ -1,6 +1,5 @@
 package io.raftctl.diagnosis;
 
-import java.util.function.Function;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.text.Phrases;
@@ -9,6 +8,7 @@ import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -101,17 +101,21 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /** Returns the lines that say what the trouble means for clients. */
-    public List<String> meaning() { return meaning(outcome -> capitalized(outcome.brief()) + "."); }
+    public List<String> meaning() {
+        return meaning(outcome -> capitalized(outcome.brief()) + ".");
+    }
 
-/** Returns the same, with the code of each outcome. */
-public List<String> codedMeaning() { return meaning(outcome -> outcome.code() + ": " + outcome.message()); }
+    /** Returns the same, with the code of each outcome. */
+    public List<String> codedMeaning() {
+        return meaning(outcome -> outcome.code() + ": " + outcome.message());
+    }
 
-private List<String> meaning(Function<Finding, String> wording) {
+    private List<String> meaning(Function<Finding, String> wording) {
         List<String> lines = new ArrayList<>();
         root().steps().stream()
                 .takeWhile(Cause::isRemark)
                 .forEach(step -> lines.add(step.toString()));
-outcomes().stream().map(wording).forEach(lines::add);
+        outcomes().stream().map(wording).forEach(lines::add);
         if (mayHideAQuorum()) {
             lines.add("They may be down, or still take writes behind a split of the network.");
         }

@@ -62,17 +62,21 @@ public final class Causes {
             case SYMPTOM -> hinders && sameNode && !sparesLeadersLink(cause, effect);
             case FAULT, PLAIN ->
                 sameNode && effect.code().traits.causes.contains(cause.code())
-                        || LinkFindings.includes(cause, effect) || occupiesAddress(cause, effect);
+                        || LinkFindings.includes(cause, effect)
+                        || occupiesAddress(cause, effect);
         };
     }
 
     /** The advice for a missing member also deals with the empty node at its address. */
-private static boolean occupiesAddress(Finding missing, Finding newcomer) {
-Object address = missing.evidence().get("address");
-return missing.code() == FindingCode.UNREACHABLE && newcomer.code() == FindingCode.AUTOPILOT_BLOCKED && address != null && address.equals(newcomer.evidence().get("address"));
-}
+    private static boolean occupiesAddress(Finding missing, Finding newcomer) {
+        Object address = missing.evidence().get("address");
+        return missing.code() == FindingCode.UNREACHABLE
+                && newcomer.code() == FindingCode.AUTOPILOT_BLOCKED
+                && address != null
+                && address.equals(newcomer.evidence().get("address"));
+    }
 
-private boolean hitsVoter(Finding fault) {
+    private boolean hitsVoter(Finding fault) {
         return fault.nodes().stream()
                 .flatMap(id -> view.allCalled(id).stream())
                 .anyMatch(NodeView::isVoter);

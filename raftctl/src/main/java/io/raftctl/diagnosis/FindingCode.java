@@ -151,6 +151,8 @@ public enum FindingCode {
     FEATURE_LEVEL(note()),
     /** Authentication is on, but the nodes do not use TLS. */
     PLAIN_PASSWORDS(note()),
+    /** The autopilot could not bring a member back on an empty disk, for want of a seed. */
+    STALE_JOIN(note()),
     EVEN_VOTERS(note()),
     SINGLE_VOTER(note()),
     SHARED_HOST(note()),

@@ -134,10 +134,15 @@ public final class MemberLookup {
      */
     public static boolean seeksAnotherCluster(ClusterView view, NodeView node) {
         Status status = node.status();
-        if (status == null || view.clusterId() == null || node.isDamaged()) {
+        if (status == null
+                || view.clusterId() == null
+                || node.isDamaged()
+                || !status.getCluster().isEmpty()) {
             return false;
         }
-        boolean seeks = status.getSeedDisksCount() > 0 || MemberState.FORMING.is(status.getState());
+        boolean seeks = status.getSeedDisksCount() > 0
+                || hasStaleJoin(view, status)
+                || MemberState.FORMING.is(status.getState());
         return seeks
                 && Stream.concat(
                                 view.members().stream().map(NodeView::diskId),
@@ -145,6 +150,15 @@ public final class MemberLookup {
                         .filter(Objects::nonNull)
                         .map(disk -> Uuids.bytes(UUID.fromString(disk)))
                         .noneMatch(status.getSeedDisksList()::contains);
+    }
+
+    /** Returns whether the node's {@code --join} certainly lists no other member. */
+    public static boolean hasStaleJoin(ClusterView view, Status node) {
+        return node.getJoinCount() > 0
+                && view.members().stream()
+                        .filter(member -> !member.name().equals(node.getNode()))
+                        .allMatch(member -> node.getJoinList().stream()
+                                .allMatch(seed -> Endpoint.areApart(seed, member.actualAddress())));
     }
 
     /** Returns the member's id, with the start of its disk id if another member has that id too. */

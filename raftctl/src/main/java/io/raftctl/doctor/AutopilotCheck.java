@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.MemberLookup;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.AutopilotTask;
 import io.raftd.client.view.NodeView;
@@ -31,6 +32,13 @@ final class AutopilotCheck implements DoctorCheck {
                         .with("address", task.address()));
             }
         }
+        for (Answer member : facts.members()) {
+            if (member.status().getAutopilot()
+                    && facts.members().size() > 1
+                    && MemberLookup.hasStaleJoin(facts.now(), member.status())) {
+                findings.add(staleJoin(member.name()));
+            }
+        }
         NodeView leader = facts.now().leaderNode();
         if (leader != null && leader.status() != null) {
             for (Answer member : facts.members()) {
@@ -43,6 +51,17 @@ final class AutopilotCheck implements DoctorCheck {
             }
         }
         return findings;
+    }
+
+    private static Finding staleJoin(String id) {
+        return Finding.of(
+                        FindingCode.STALE_JOIN,
+                        id,
+                        "the --join of " + id + " lists no other member",
+                        Step.run("member", "list"))
+                .advising(List.of(
+                        Step.note("On an empty disk, the node may not find this cluster."),
+                        Step.of("put the members' addresses into --join")));
     }
 
     private static Finding unpromoted(String learner, String without) {

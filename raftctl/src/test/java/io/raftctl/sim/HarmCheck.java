@@ -84,13 +84,20 @@ final class HarmCheck {
     }
 
     /** Any node may have the longest log, so each one in a group must be able to win there. */
-private boolean canElect(List<SimNode> group, int quorum) {
-List<SimNode> able = group.stream().filter(node -> group.stream().filter(voter -> truth.areLinked(node, voter)).count() >= quorum).toList();
-return !able.isEmpty() && (able.size() == group.size() || canElect(able, quorum));
-}
+    private boolean canElect(List<SimNode> group, int quorum) {
+        List<SimNode> able = group.stream()
+                .filter(node -> group.stream()
+                                .filter(voter -> truth.areLinked(node, voter))
+                                .count()
+                        >= quorum)
+                .toList();
+        return !able.isEmpty() && (able.size() == group.size() || canElect(able, quorum));
+    }
 
-private int margin(List<SimNode> working, int quorum) {
-if (!canElect(working, quorum)) { return -1; }
+    private int margin(List<SimNode> working, int quorum) {
+        if (!canElect(working, quorum)) {
+            return -1;
+        }
         return 1
                 + working.stream()
                         .mapToInt(victim -> margin(

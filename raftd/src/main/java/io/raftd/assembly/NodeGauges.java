@@ -199,6 +199,11 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     }
 
     @Override
+    public List<String> joinAddresses() {
+        return links.joinAddresses();
+    }
+
+    @Override
     public long downMs(ReplicaId peer) {
         return links.downMs(peer);
     }

@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  * directory). Any node that has the entry sends it to the empty nodes that the entry names, and to
  * no other empty node.
  *
- * <p>With the autopilot, a node that is alone in its list waits for a while after its start. If its
- * old cluster calls in that time, nothing is formed.
+ * <p>With the autopilot, a cluster calls the addresses of its missing members. Nothing is formed
+ * until one listed node has gone without such a call for a while, because otherwise all of them may
+ * be members that have lost their disks.
  *
  * <p>A node that is added later starts with an empty log. The leader notifies that node once the
  * new configuration is committed.
@@ -58,7 +59,9 @@ final class Bootstrap {
     private String hint;
     private boolean sawExistingCluster;
     private @Nullable Target target;
-    private final long formFrom;
+    private final long quietTime;
+    private long quietFrom;
+    private @Nullable String caller;
     private long greetAt;
 
     /**
@@ -73,15 +76,27 @@ final class Bootstrap {
         this.transport = transport;
         this.greetAt = now;
         // Followers miss their leader within two election timeouts, and then apply twice a second.
-        this.formFrom = now
-                + (options.autopilot() && options.foundsAlone()
-                        ? 3 * Math.max(options.settings().electionTimeout(), 1_000_000_000)
-                        : 0);
+        this.quietTime = options.autopilot()
+                ? 3 * Math.max(options.settings().electionTimeout(), 1_000_000_000)
+                : 0;
+        this.quietFrom = now + quietTime;
         this.list = options.bootstrap().stream().map(Listed::toString).toList();
         this.hint = list.isEmpty()
                 ? self.node() + " is not a member yet; next: raftctl member add " + self.node()
                         + " " + options.address()
                 : waitingHint();
+    }
+
+    /** Notes that a cluster misses a member at this address. */
+    void called(Application call) {
+        if (call.cluster() != null && options.autopilot()) {
+            caller = call.address();
+            quietFrom = greetAt + quietTime;
+        }
+    }
+
+    private boolean areAllMissed(long now) {
+        return now - quietFrom < 0 && heard.values().stream().allMatch(Greeting::missed);
     }
 
     void receive(BootstrapMessage m) {
@@ -144,14 +159,15 @@ final class Bootstrap {
             greetAt = now + GREETING_INTERVAL;
             // A node that knows of a cluster withdraws its part in forming another.
             List<ReplicaId> ready = sawExistingCluster ? List.of(self) : replicas();
-            Greeting greeting = new Greeting(self, options.address(), null, list, ready);
+            Greeting greeting =
+                    new Greeting(self, options.address(), null, list, ready, now - quietFrom < 0);
             for (Listed peer : options.bootstrap()) {
                 if (!peer.node().equals(self.node())) {
                     transport.send(peer.address(), greeting);
                 }
             }
         }
-        return now - formFrom >= 0 && mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
+        return !areAllMissed(now) && mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
     }
 
     /** Returns this replica and all replicas that it has heard from, sorted. */
@@ -204,6 +220,14 @@ final class Bootstrap {
 
     /** Returns a message for the operator that says what the node is waiting for. */
     String hint() {
+        if (caller != null
+                && !sawExistingCluster
+                && heard.size() + 1 == list.size()
+                && areAllMissed(greetAt)) {
+            return "the cluster at " + caller + " misses a member at each address in --bootstrap;"
+                    + " next: restart these nodes with --join " + caller
+                    + ", or remove those members there";
+        }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()
                 ? hint

@@ -7,7 +7,9 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 
@@ -133,8 +135,16 @@ final class InputRouter implements InputHandler {
         long bytes = 0;
         for (Entry entry : a.entries()) {
             bytes += entry.length();
+            // A higher level rewrites the identity, for which the log's own space is of no use.
+            bytes += raisesLevel(entry) ? storage.preallocatedBytes() : 0;
         }
         return storage.reserve(cluster.raft.undurableBytes(), bytes) ? message : a.withoutEntries();
+    }
+
+    private boolean raisesLevel(Entry entry) {
+        return entry.type() == EntryType.CONFIGURATION
+                && ConfigurationCodec.decode(entry.payload()).featureLevel()
+                        > cluster.raft.configuration().featureLevel();
     }
 
     private void readLog(Input.ReadLog request) {

@@ -361,6 +361,7 @@ public final class Node {
 
     private void receive(BootstrapMessage m) {
         if (cluster == null && outsider.ignores(m)) {
+            outsider.overhear((BootstrapMessage.Application) m);
             return;
         }
         if (discovery != null) {

@@ -84,6 +84,11 @@ final class Outsider {
                 && !bootstrap.foundsAlone();
     }
 
+    /** Even an ignored call can keep this node from founding a cluster. */
+    void overhear(BootstrapMessage.Application call) {
+        bootstrap.called(call);
+    }
+
     void receive(BootstrapMessage message) {
         if (damage == null) {
             bootstrap.receive(message);

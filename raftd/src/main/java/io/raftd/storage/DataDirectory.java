@@ -513,6 +513,11 @@ public final class DataDirectory implements Storage {
     }
 
     @Override
+    public long preallocatedBytes() {
+        return room.preallocatedBytes();
+    }
+
+    @Override
     public long indexBefore(long index, long bytes) {
         return Objects.requireNonNull(stats).indexBefore(index, bytes);
     }

@@ -100,6 +100,11 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
+    public long preallocatedBytes() {
+        return storage.preallocatedBytes();
+    }
+
+    @Override
     public long indexBefore(long index, long bytes) {
         return storage.indexBefore(index, bytes);
     }

@@ -47,7 +47,9 @@ final class BootstrapCodec {
             return frame(Birth.newBuilder().setAdmitted(wire).build(), Frame.EMPTY);
         }
         BootstrapMessage.Greeting greeting = (BootstrapMessage.Greeting) message;
-        Greeting.Builder wire = Greeting.newBuilder().addAllBootstrap(greeting.bootstrap());
+        Greeting.Builder wire = Greeting.newBuilder()
+                .addAllBootstrap(greeting.bootstrap())
+                .setMissed(greeting.missed());
         if (greeting.cluster() != null) {
             wire.setCluster(Uuids.bytes(greeting.cluster()));
         }
@@ -90,7 +92,12 @@ final class BootstrapCodec {
             heard.add(ReplicaIdCodec.replica(r));
         }
         return new BootstrapMessage.Greeting(
-                from, address, cluster, List.copyOf(wire.getBootstrapList()), List.copyOf(heard));
+                from,
+                address,
+                cluster,
+                List.copyOf(wire.getBootstrapList()),
+                List.copyOf(heard),
+                wire.getMissed());
     }
 
     private static BootstrapMessage admitted(Admitted wire, ReplicaId from, String address) {

@@ -93,6 +93,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     private final long progressInterval;
     private final Future<?> ticking;
     private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
+    private List<String> joinAddresses = List.of();
     private boolean open;
 
     private record Announcement(String address, Channel channel) {}
@@ -160,6 +161,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      * their {@link #joiners}. A node that refuses is not asked again, to spare its audit trail.
      */
     public void askToJoin(List<Endpoint> addresses) {
+        joinAddresses = addresses.stream().map(Endpoint::toString).toList();
         NodeStatus self = dialer.local().status().get();
         for (Endpoint address : addresses) {
             if (self.cluster() == null && !address.toString().equals(self.address())) {
@@ -188,6 +190,11 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 .flatMap(link -> Stream.ofNullable(link.disk()))
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public List<String> joinAddresses() {
+        return joinAddresses;
     }
 
     Joiners joiners() {

@@ -25,6 +25,9 @@ public interface PeerNetwork extends Transport {
     /** Returns the disk ids of the nodes that have answered this one's search for a cluster. */
     List<UUID> seedDisks();
 
+    /** Returns the addresses in {@code --join}. */
+    List<String> joinAddresses();
+
     Map<ReplicaId, Long> roundTripsUs();
 
     /** Returns the connected nodes that have no cluster. */

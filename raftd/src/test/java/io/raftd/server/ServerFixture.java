@@ -292,6 +292,11 @@ final class ServerFixture {
         }
 
         @Override
+        public List<String> joinAddresses() {
+            return List.of("127.0.0.1:7002");
+        }
+
+        @Override
         public List<Member> connections() {
             return elsewhere();
         }

@@ -6,6 +6,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.names.MemberState;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,43 @@ class BootstrapScenarioTest {
         assertThat(status(founder).cluster()).isEqualTo(status(world.node("n2")).cluster());
         assertThat(world.invariants().committedConfiguration().isVoter(replica(founder)))
                 .isTrue();
+    }
+
+    @Test
+    void wipedFoundersFormNothingWhileTheirGrownClusterMissesThemAll() {
+        Simulator world = Simulator.operated(SimPlan.calm(1, 5), 2, 1, 200);
+        world.nodes().forEach(SimNode::startIfDown);
+        world.run(40 * SECOND);
+        List<SimNode> founders = world.nodes().subList(0, 2);
+        founders.forEach(SimNode::kill);
+        for (SimNode founder : founders) {
+            founder.commandLine().keepBootstrap();
+            founder.loseDisk();
+            world.run(20 * SECOND);
+        }
+        assertThat(founders)
+                .allSatisfy(founder -> assertThat(status(founder).alarms().hint())
+                        .contains("restart these nodes with --join"));
+    }
+
+    @Test
+    void nodeWithAFullDiskOutlivesTheRiseOfTheFeatureLevel() {
+        Simulator world = Simulator.operated(SimPlan.calm(1, 3), 3, 0, 200);
+        world.run(5 * SECOND);
+        SimNode full = world.node("n3");
+        full.files().setFree(0);
+        full.prioritize(0);
+        world.run(5 * SECOND);
+        for (SimNode node : world.nodes().subList(0, 2)) {
+            node.kill();
+            node.commandLine().autopilot(true);
+            node.startIfDown();
+        }
+        world.run(20 * SECOND);
+
+        assertThat(world.invariants().committedConfiguration().featureLevel()).isEqualTo(4);
+        assertThat(full.starts()).isOne();
+        assertThat(status(full).alarms().full()).isTrue();
     }
 
     @Test

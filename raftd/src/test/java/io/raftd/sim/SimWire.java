@@ -205,6 +205,11 @@ final class SimWire implements PeerNetwork {
                 .toList();
     }
 
+    @Override
+    public List<String> joinAddresses() {
+        return seeds;
+    }
+
     /** The simulator does not time its links. */
     @Override
     public Map<ReplicaId, Long> roundTripsUs() {

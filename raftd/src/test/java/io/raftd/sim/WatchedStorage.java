@@ -122,6 +122,11 @@ record WatchedStorage(
     }
 
     @Override
+    public long preallocatedBytes() {
+        return storage.preallocatedBytes();
+    }
+
+    @Override
     public long indexBefore(long index, long bytes) {
         return storage.indexBefore(index, bytes);
     }

@@ -23,14 +23,25 @@ public sealed interface BootstrapMessage {
      *     Only an empty sender fills in this list.
      * @param heard the sender itself, and the nodes of the bootstrap list that the sender has heard
      *     from. Only an empty sender fills in this list.
+     * @param missed whether another cluster may be missing a member at the sender's address
      */
     record Greeting(
             ReplicaId from,
             String address,
             @Nullable UUID cluster,
             List<String> bootstrap,
-            List<ReplicaId> heard)
-            implements BootstrapMessage {}
+            List<ReplicaId> heard,
+            boolean missed)
+            implements BootstrapMessage {
+        public Greeting(
+                ReplicaId from,
+                String address,
+                @Nullable UUID cluster,
+                List<String> bootstrap,
+                List<ReplicaId> heard) {
+            this(from, address, cluster, bootstrap, heard, false);
+        }
+    }
 
     /** Gives the cluster id and the first log entry to one of the cluster's initial members. */
     record Bootstrapped(ReplicaId from, String address, UUID cluster, Entry genesis)

@@ -118,6 +118,11 @@ public interface Storage extends AutoCloseable {
      */
     boolean reserve(long pending, long more);
 
+    /** Returns how much of the space for {@link #reserve} only the log can use. */
+    default long preallocatedBytes() {
+        return 0;
+    }
+
     /**
      * Returns the first index of the newest segment from which whole segments hold {@code bytes} up
      * to {@code index}, or 0 if the log is too short. This method never blocks.

@@ -88,6 +88,9 @@ public interface Gauges {
     /** Returns the disk ids of the nodes that have answered this one's search for a cluster. */
     List<UUID> seedDisks();
 
+    /** Returns the addresses in {@code --join}. */
+    List<String> joinAddresses();
+
     /** Returns the nodes without a cluster that are connected to this node. */
     List<Joiner> joiners();
 

@@ -387,6 +387,7 @@ public final class StatusReport {
                 .setWallTimeMs(gauges.wallTimeMs())
                 .setUptimeMs(gauges.uptimeMs())
                 .setVersion(version)
+                .addAllJoin(gauges.joinAddresses())
                 .addAllJoiners(gauges.joiners());
         gauges.problems()
                 .forEach((peer, cause) -> status.addProblems(peer.replica().node() + ": " + cause)

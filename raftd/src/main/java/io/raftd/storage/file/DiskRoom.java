@@ -73,6 +73,10 @@ public final class DiskRoom {
         return true;
     }
 
+    public synchronized long preallocatedBytes() {
+        return preallocatedBytes;
+    }
+
     private boolean fits(long more) {
         return reservedBytes + more <= preallocatedBytes + Math.max(0, freeBytes - SLACK_BYTES);
     }
