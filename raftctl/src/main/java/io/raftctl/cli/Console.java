@@ -1,8 +1,10 @@
 package io.raftctl.cli;
 
 import io.raftd.files.Installation;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -55,5 +57,28 @@ public record Console(
                 new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         return new Console(
                 System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv());
+    }
+
+    /** Returns the width of standard output, which has no limit unless it is a terminal. */
+    public int columns() {
+        if (!isTerminal("STDOUT")) {
+            return Integer.MAX_VALUE;
+        }
+        String number = "[1-9][0-9]{0,4}";
+        String given = environment.getOrDefault("COLUMNS", "");
+        String width = given.matches(number) ? given : terminalWidth();
+        return width.matches(number) ? Integer.parseInt(width) : 80;
+    }
+
+    private static String terminalWidth() {
+        ProcessBuilder stty = new ProcessBuilder("stty", "size")
+                .redirectInput(new File("/dev/tty"))
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        try (InputStream answer = stty.start().getInputStream()) {
+            String size = new String(answer.readAllBytes(), StandardCharsets.UTF_8).strip();
+            return size.substring(size.indexOf(' ') + 1);
+        } catch (IOException unknown) {
+            return "";
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.output;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Prints rows as they arrive. The output is a table, JSON lines, or an array in one JSON document.
@@ -26,6 +27,11 @@ public final class Listing<T> {
         this.output = output;
         this.shape = shape;
         this.table = new Table<>(shape.columns(), style);
+    }
+
+    /** Cuts the last cell of each row of a table, so that the row fits into this many columns. */
+    public void cutTo(ToIntFunction<T> width) {
+        table.cutTo(width);
     }
 
     /** Prints a batch of rows and flushes the output. */

@@ -3,6 +3,7 @@ package io.raftctl.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Table<T> {
     private static final int GAP = 2;
+    private static final int MIN_CUT_WIDTH = 24;
 
     private final List<Column<T>> columns;
     private final TextStyle style;
     private final int[] widths;
     private boolean headersDone;
+    private ToIntFunction<T> lineWidth = row -> Integer.MAX_VALUE;
 
     Table(List<Column<T>> columns, TextStyle style) {
         this.columns =
@@ -42,9 +45,34 @@ final class Table<T> {
         }
         for (int i = 0; i < lines.size(); i++) {
             int row = headersDone ? i : i - 1;
-            print(lines.get(i), row < 0 || !style.color() ? null : tones(rows.get(row)), to);
+            print(
+                    row < 0 ? lines.get(i) : cut(lines.get(i), rows.get(row)),
+                    row < 0 || !style.color() ? null : tones(rows.get(row)),
+                    to);
         }
         headersDone = true;
+    }
+
+    void cutTo(ToIntFunction<T> width) {
+        lineWidth = width;
+    }
+
+    private List<?> cut(List<?> line, T row) {
+        int last = widths.length - 1;
+        int room = lineWidth.applyAsInt(row);
+        for (int c = 0; c < last; c++) {
+            room -= widths[c] + GAP;
+        }
+        room = Math.max(MIN_CUT_WIDTH, room);
+        if (last < 0
+                || widths[last] <= room
+                || !(line.get(last) instanceof String cell)
+                || DisplayWidth.of(cell) <= room) {
+            return line;
+        }
+        List<Object> cut = new ArrayList<>(line);
+        cut.set(last, DisplayWidth.prefix(cell, room - 3) + "...");
+        return cut;
     }
 
     /** A long value widens no column, because every later row would be padded to its length. */
