@@ -35,13 +35,20 @@ final class SvgScreen {
             '┤', "m4.5 0v18m0 -9h-4.5",
             '┈', "m1 9h2m2.5 0h2");
 
-    private static final List<TextColor> COLORS =
-            List.of(ANSI.DEFAULT, ANSI.BLACK_BRIGHT, ANSI.RED, ANSI.GREEN, ANSI.YELLOW, ANSI.CYAN);
+    private static final List<TextColor> COLORS = List.of(
+            ANSI.DEFAULT,
+            ANSI.BLACK_BRIGHT,
+            ANSI.RED,
+            ANSI.GREEN,
+            ANSI.YELLOW,
+            ANSI.CYAN,
+            ANSI.BLUE,
+            ANSI.MAGENTA);
 
     /** A terminal's background, and what it shows for each of the {@link #COLORS}. */
     enum Theme {
-        DARK("#14171c", "#d8dde5 #76808f #f0666b #63c174 #e5bb55 #4fc3e0"),
-        LIGHT("#ffffff", "#22262c #757d88 #c92a35 #2a8a43 #9c6f00 #0b83a5");
+        DARK("#14171c", "#d8dde5 #76808f #f0666b #63c174 #e5bb55 #4fc3e0 #6496ed #bd85dc"),
+        LIGHT("#ffffff", "#22262c #757d88 #c92a35 #2a8a43 #9c6f00 #0b83a5 #3468c9 #9048b5");
 
         private final String background;
         private final String colors;

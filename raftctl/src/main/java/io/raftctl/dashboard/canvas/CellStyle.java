@@ -21,6 +21,9 @@ public enum CellStyle {
     BAD(ANSI.RED),
     /** The accent for the leader and for elections. */
     LEADER(ANSI.CYAN),
+    /** The entries of a term in a log. Neither colour says anything about health. */
+    ODD_TERM(ANSI.BLUE),
+    EVEN_TERM(ANSI.MAGENTA),
     /** A label that must not be overlooked. */
     ALERT(ANSI.RED),
     /** The item that the next key press acts on. */
@@ -54,7 +57,7 @@ public enum CellStyle {
             case ALERT -> cell.withModifier(SGR.BOLD).withModifier(SGR.REVERSE);
             case SELECTED -> cell.withModifier(SGR.REVERSE);
             case WARNING, BAD -> colored ? cell : cell.withModifier(SGR.BOLD);
-            case PLAIN, FAINT, GOOD, LEADER -> cell;
+            case PLAIN, FAINT, GOOD, LEADER, ODD_TERM, EVEN_TERM -> cell;
         };
     }
 }

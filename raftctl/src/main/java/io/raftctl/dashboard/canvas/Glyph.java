@@ -17,6 +17,12 @@ public enum Glyph {
     HELD("·", "."),
     DIFFERS("≠", "#"),
     NONE("-", "-"),
+    /** The parts of a log's bar. */
+    BAR_COMMITTED("▇", "="),
+    BAR_HELD("▂", "_"),
+    BAR_COMPACTED("┈", "."),
+    SNAPSHOT("◆", "S"),
+    FORK("▼", "v"),
     /** The ellipsis after truncated text. */
     DOTS("…", "..."),
 
