@@ -134,6 +134,7 @@ _raftctl_takes() {
     'once:--ttl') values='' ;;
     'once:--grace') values='' ;;
     'leases revoke:--owner') values='' ;;
+    'undo:--revision') values='' ;;
     'undo:--prefix') values='' ;;
     'undo:--by') values='' ;;
     'import etcd:--file') values='@files' ;;
@@ -527,7 +528,7 @@ _raftctl_place() {
         rest=''
         ;;
     'undo')
-        options+=' --prefix --by --dry-run'
+        options+=' --revision --prefix --by --dry-run'
         ;;
     'import')
         verbs='etcd'

@@ -24,6 +24,9 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
     private @Nullable String key;
     private boolean enable;
 
+    /** A change, with the index of the log entry that made it, if that is known. */
+    private record Change(KeyValue kv, @Nullable Long index) {}
+
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
@@ -31,6 +34,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                 "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
                         + " back the history reaches. The exit code is 7 if the history has no"
                         + " change of the key.",
+                "INDEX is the log entry that made the change, which 'raftctl undo' takes.",
                 "A cluster keeps no history at first. The history starts when you give"
                         + " --enable, or when a client first uses a watch, a lock, a transaction"
                         + " or an expiring key. Starting the history raises the cluster to"
@@ -76,7 +80,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
 
     private void list(KvRequests requests, String name) {
         ByteString wanted = KvCommand.key(name);
-        Listing<KeyValue> listing = globals().output().listing(shape());
+        Listing<Change> listing = globals().output().listing(shape());
         ChangePage first = requests.changes(wanted, 0, 0);
         boolean any = add(listing, first);
         for (ChangePage page = first; page.getThrough() < first.getRevision(); ) {
@@ -103,26 +107,32 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
     }
 
     /** Prints the changes of a page, and returns whether it has any. */
-    private static boolean add(Listing<KeyValue> listing, ChangePage page) {
+    private static boolean add(Listing<Change> listing, ChangePage page) {
         if (page.getChangesCount() == 0) {
             return false;
         }
         listing.add(page.getChangesList().stream()
-                .map(change -> KeyValue.of(change.getItem(), page.getRevision()))
+                .map(change -> new Change(
+                        KeyValue.of(change.getItem(), page.getRevision()),
+                        change.getLogIndex() == 0 ? null : (Long) change.getLogIndex()))
                 .toList());
         return true;
     }
 
     /** Returns the output layout. A change with version 0 is a deletion. */
-    private static Listing.Shape<KeyValue> shape() {
+    private static Listing.Shape<Change> shape() {
         return new Listing.Shape<>(
                 "changes",
                 List.of(
-                        Column.of("REVISION", KeyValue::modRevision),
-                        Column.of("TYPE", kv -> ChangeNotice.of(kv).word()),
-                        Column.of("VERSION", kv -> kv.version() == 0 ? null : kv.version()),
-                        Column.narrow("VALUE", kv -> kv.version() == 0 ? null : kv.valueStart()),
-                        Column.wide("VALUE", kv -> kv.version() == 0 ? null : kv.valueCell())),
-                (json, kv) -> ChangeNotice.of(kv).json(json).put("version", kv.version()));
+                        Column.of("REVISION", c -> c.kv.modRevision()),
+                        Column.of("INDEX", Change::index),
+                        Column.of("TYPE", c -> ChangeNotice.of(c.kv).word()),
+                        Column.of("VERSION", c -> c.kv.version() == 0 ? null : c.kv.version()),
+                        Column.narrow("VALUE", c -> c.kv.version() == 0 ? null : c.kv.valueStart()),
+                        Column.wide("VALUE", c -> c.kv.version() == 0 ? null : c.kv.valueCell())),
+                (json, c) -> ChangeNotice.of(c.kv)
+                        .json(json)
+                        .put("version", c.kv.version())
+                        .put("index", c.index));
     }
 }

@@ -131,6 +131,21 @@ public final class Replay {
         return point == null ? 0 : point.index();
     }
 
+    public long revision() {
+        return reader().revision();
+    }
+
+    /** Applies the records that follow {@link #index}, until the store reaches a revision. */
+    public void applyUntil(long revision, byte[] records) {
+        checkRoom();
+        for (Entry entry : RecordDecoder.entries(records, index() + 1)) {
+            if (revision() >= revision) {
+                return;
+            }
+            apply(entry);
+        }
+    }
+
     StoreReader reader() {
         return (StoreReader) store.query(StoreReader.QUERY);
     }

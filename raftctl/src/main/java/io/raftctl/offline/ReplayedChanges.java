@@ -46,7 +46,7 @@ public final class ReplayedChanges {
     }
 
     public long revision() {
-        return replay.reader().revision();
+        return replay.revision();
     }
 
     /** Applies the records that follow {@link #index}. */

@@ -60,6 +60,16 @@ final class History {
         return low;
     }
 
+    /** Returns the index of the entry that made a revision, or 0 if the history does not say. */
+    long indexOf(long revision) {
+        ChangePage page = page(ALL, revision, 0, 1, false);
+        return page == null
+                        || page.getChangesCount() == 0
+                        || page.getChanges(0).getItem().getModRevision() != revision
+                ? 0
+                : page.getChanges(0).getLogIndex();
+    }
+
     /** Returns whether a page begins with a change by an entry up to this index. */
     private static boolean begins(ChangePage page, long index) {
         long first = page.getChangesCount() == 0 ? 0 : page.getChanges(0).getLogIndex();

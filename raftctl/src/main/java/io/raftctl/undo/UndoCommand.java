@@ -18,17 +18,19 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl undo}: reverses what some log entries did to the keys. */
 public final class UndoCommand extends Verb implements Callable<Integer> {
-    private String entries = "";
+    private @Nullable String entries;
+    private @Nullable String revisions;
     private String prefix = "";
     private List<String> by = List.of();
     private boolean dryRun;
@@ -47,9 +49,13 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                         + " much memory as a node's state.",
                 "Exit code 7: no node reaches back to the entries.",
                 "Exit code 11: only some of the keys were written back.");
-        syntax.parameter("INDEX")
+        syntax.optionalParameter("INDEX")
                 .about("index of the entry, or FROM..TO for several")
                 .takes(String.class, value -> entries = value);
+        syntax.option("--revision")
+                .label("REVISION")
+                .about("instead of INDEX, the revision that a write printed, or FROM..TO")
+                .takes(String.class, value -> revisions = value);
         syntax.option("--prefix")
                 .label("PREFIX")
                 .about("reverse only the changes of the keys with this prefix")
@@ -63,22 +69,28 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 .flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl undo 8214",
+                "raftctl undo --revision 7730",
                 "raftctl undo 8214..9000 --by web --prefix app/",
                 "raftctl undo 8214 --dry-run -o wide");
     }
 
     @Override
     public Integer call() {
-        IndexRange range = IndexRange.parse(entries);
+        IndexRange given = given();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe =
                 new ClusterProbe(globals().machine(), globals().clients().forBulk())) {
             KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
-            Undo undo = new Undo(globals(), probe, range, by, keys);
+
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+            IndexRange range = revisions == null
+                    ? given
+                    : Revisions.entries(globals(), probe, keepsHistory(view), given);
+            Undo undo = new Undo(globals(), probe, range, by, keys);
             UndoPlan plan = undo.plan(keepsHistory(view));
             UndoReport report = new UndoReport(
                     undo.mistake(),
+                    revisions == null ? null : given,
                     plan,
                     ClusterLog.nowMs(view),
                     globals().format() == OutputFormat.WIDE);
@@ -91,6 +103,9 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 globals()
                         .confirmation()
                         .ask(report.question(), report.lines().toArray(String[]::new));
+                if (globals().confirmation().isGiven() && !globals().format().isJson()) {
+                    report.changes().forEach(globals()::say);
+                }
                 run(undo, plan.reversed().size());
                 List<String> lines = new ArrayList<>(List.of(report.result(undo.writes())));
                 report.leftOut().forEach(line -> lines.add("  " + line));
@@ -100,6 +115,21 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();
         }
+    }
+
+    private IndexRange given() {
+        if (entries != null && revisions == null) {
+            return IndexRange.parse(entries);
+        }
+        if (revisions != null && entries == null) {
+            return IndexRange.parseRevisions(revisions);
+        }
+        throw entries == null
+                ? Failure.usage("INDEX or --revision is missing")
+                        .withNext(
+                                Step.of("find the entry:").command("log", "show", "--since", "15m"))
+                : Failure.usage("INDEX cannot be used with --revision")
+                        .withNext("omit one of them");
     }
 
     private static boolean keepsHistory(ClusterView view) {

@@ -12,18 +12,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells what a mistake did, and what the undo does about it.
  *
+ * @param revisions the revisions by which the operator has named the mistake, or null
  * @param nowMs the time by the leader's clock
  * @param wide whether to name every key
  */
-record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
+record UndoReport(
+        Mistake mistake, @Nullable IndexRange revisions, UndoPlan plan, long nowMs, boolean wide) {
     private static final int SHOWN = 3;
 
     /** Returns the lines that describe the mistake and the plan. */
     List<String> lines() {
+        List<String> lines = changes();
+        leftOut().forEach(line -> lines.add("  " + line));
+        return lines;
+    }
+
+    /** Returns the lines that describe the mistake and name the keys to write back. */
+    List<String> changes() {
         List<String> lines = new ArrayList<>(List.of(headline()));
         List<Reversal> reversed = plan.reversed();
         if (wide) {
@@ -38,7 +48,7 @@ record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
                                     + " more (-o wide lists them)"
                             : ""));
         }
-        leftOut().forEach(line -> lines.add("  " + line));
+
         return lines;
     }
 
@@ -61,6 +71,7 @@ record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
                 .map(name -> Text.printable(name.getBytes(StandardCharsets.UTF_8)))
                 .toList();
         return (range.from() == range.to() ? "Entry " : "Entries ") + range
+                + (revisions == null ? "" : " (revision " + revisions + ")")
                 + (callers.isEmpty() ? "" : " by " + some(callers, " and "))
                 + (timeMs == null
                         ? ""

@@ -1,0 +1,82 @@
+package io.raftctl.undo;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterLog;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.Replay;
+import io.raftctl.snapshot.PastState;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.text.Step;
+
+import org.jspecify.annotations.Nullable;
+
+/** Finds the log entries that made revisions: in the history, or else by replaying the log. */
+final class Revisions {
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final boolean hasHistory;
+    private @Nullable Replay replay;
+
+    private Revisions(Globals globals, ClusterProbe probe, boolean hasHistory) {
+        this.globals = globals;
+        this.probe = probe;
+        this.hasHistory = hasHistory;
+    }
+
+    static IndexRange entries(
+            Globals globals, ClusterProbe probe, boolean hasHistory, IndexRange revisions) {
+        Revisions search = new Revisions(globals, probe, hasHistory);
+        return new IndexRange(search.indexOf(revisions.from()), search.indexOf(revisions.to()));
+    }
+
+    private long indexOf(long revision) {
+        long index = hasHistory ? new History(probe.client()).indexOf(revision) : 0;
+        if (index > 0) {
+            return index;
+        }
+        ClusterLog log = Changes.log(globals, probe);
+        Replay state = replay == null ? before(log, revision) : replay;
+        replay = state;
+        long first = state.index();
+        while (state.revision() < revision && state.index() < log.lastIndex()) {
+            Failure.checkInterrupted();
+            globals.delayedProgress()
+                    .show(
+                            state.index() - first,
+                            log.lastIndex() - first,
+                            "Searching revision " + revision);
+            state.applyUntil(revision, log.records(state.index() + 1, Mistake.PAGE_BYTES));
+        }
+        if (state.revision() != revision) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "no write made revision " + revision
+                                    + (state.revision() < revision
+                                            ? ": the newest is " + state.revision()
+                                            : ""))
+                    .withNext(Step.run("log", "show", "--last", "10"));
+        }
+        return state.index();
+    }
+
+    /** Only a loaded snapshot shows its revision, so this goes back in growing steps. */
+    private Replay before(ClusterLog log, long revision) {
+        long[] bases = log.reaches().stream()
+                .flatMap(reach -> reach.listed().getBasesList().stream())
+                .mapToLong(SnapshotInfo::getIndex)
+                .distinct()
+                .sorted()
+                .toArray();
+        for (int back = 1; back / 2 < bases.length; back *= 2) {
+            Replay state =
+                    PastState.at(globals, probe, log, bases[Math.max(0, bases.length - back)]);
+            if (state.revision() < revision) {
+                return state;
+            }
+        }
+        throw new Failure(ErrorCode.NOT_FOUND, "revision " + revision + " is out of reach")
+                .withNext(Step.of("see how far back the nodes reach:").command("snapshot", "list"));
+    }
+}
