@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param committed whether it is known to be committed, or null for a stopped node
  */
 record LogRow(LogEntry entry, @Nullable Boolean committed) {
-    /** The width of the column WHAT: about what the other columns leave of 80 characters. */
-    private static final int SUMMARY_WIDTH = 32;
-
     /**
      * Returns the layout of the list.
      *
@@ -34,12 +31,12 @@ record LogRow(LogEntry entry, @Nullable Boolean committed) {
             columns.add(Column.of("TIME", LogRow::time));
         }
         columns.add(Column.of("TERM", row -> row.entry.term()));
-        columns.add(Column.of("TYPE", row -> row.entry.type()));
+        columns.add(Column.of("LEADER", row -> row.entry.leader()));
+        columns.add(Column.wide("TYPE", row -> row.entry.type()));
+        columns.add(Column.wide("SIZE", LogRow::size));
         if (search) {
-            columns.add(Column.wide("SIZE", LogRow::size));
             columns.add(Column.wide("COMMITTED", LogRow::committedText));
         } else {
-            columns.add(Column.of("SIZE", LogRow::size));
             columns.add(Column.of("COMMITTED", LogRow::committedText));
             columns.add(Column.wide("TIME", LogRow::time));
         }
@@ -48,8 +45,8 @@ record LogRow(LogEntry entry, @Nullable Boolean committed) {
         if (values) {
             columns.add(Column.of("WHAT", LogRow::withValues));
         } else {
-            columns.add(Column.narrow("WHAT", LogRow::shortSummary));
-            columns.add(Column.wide("WHAT", row -> printable(row.entry.summary())));
+            columns.add(Column.narrow("WHAT", LogRow::description));
+            columns.add(Column.wide("WHAT", LogRow::withAddresses));
         }
         return new Listing.Shape<>("entries", columns, (json, row) -> row.json(json, values));
     }
@@ -70,11 +67,13 @@ record LogRow(LogEntry entry, @Nullable Boolean committed) {
         return committed == null ? null : committed ? "yes" : "no";
     }
 
-    private String shortSummary() {
-        String text = printable(entry.summary());
-        return text.codePointCount(0, text.length()) <= SUMMARY_WIDTH
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, SUMMARY_WIDTH - 3)) + "...";
+    private String description() {
+        return printable(entry.description());
+    }
+
+    private String withAddresses() {
+        return description()
+                + (entry.type().equals("config") ? " [" + printable(entry.summary()) + "]" : "");
     }
 
     private List<Operation> operations() {
@@ -83,7 +82,7 @@ record LogRow(LogEntry entry, @Nullable Boolean committed) {
 
     private String withValues() {
         return operations().isEmpty()
-                ? printable(entry.summary())
+                ? description()
                 : operations().stream().map(LogRow::text).collect(Collectors.joining("; "));
     }
 
@@ -105,7 +104,9 @@ record LogRow(LogEntry entry, @Nullable Boolean committed) {
                 .put("summary", entry.summary())
                 .put("by", entry.by())
                 .put("session", entry.write() == null ? null : entry.write().session())
-                .array("operations", operations(), (each, op) -> json(each, op, values));
+                .array("operations", operations(), (each, op) -> json(each, op, values))
+                .put("leader", entry.leader())
+                .put("description", entry.description());
     }
 
     private static void json(Json json, Operation op, boolean values) {

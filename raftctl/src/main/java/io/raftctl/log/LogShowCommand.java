@@ -2,19 +2,21 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedTime;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
+import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.LogTimes;
-import io.raftctl.offline.RecordDecoder;
 import io.raftctl.offline.StoppedArchive;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogStatsResult;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +47,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private List<String> by = List.of();
     private boolean values;
     private boolean follow;
+    private boolean saidHowToRecordCallers;
 
     /** Supplies the entries before a running node's log, if the options ask for them. */
     private @Nullable ClusterLog older;
@@ -53,8 +56,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "List the entries of a log",
-                "The oldest entry comes first. The column WHAT summarizes each entry."
-                        + " -o wide shows that column in full and adds the time of each entry.",
+                "The oldest entry comes first. The column WHAT says what each entry changes, and"
+                        + " LEADER who led its term. On a terminal, long writes are cut to fit."
+                        + " -o wide cuts nothing, and adds the type, size and time of each entry.",
                 "The column BY names the caller: the name in its certificate, or without TLS the"
                         + " address from which it connected. That needs feature level 4.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
@@ -186,17 +190,37 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             first = firstSince(since, source.nowMs(globals(), log), times, first);
         }
         Rows rows = new Rows(isFiltered() ? last : null);
+        Status status = log.status();
+        if (!status.getLeader().isEmpty()) {
+            rows.decoder.led(status.getTerm(), status.getLeader());
+        }
         long next = print(log, rows, first, end, stats);
         rows.flush();
+        sayHowToRecordCallers(rows, status);
         while (follow) {
             globals().pause(INTERVAL);
             LogStatsResult now = log.stats();
             next = print(log, rows, next, now.getCommitIndex(), now);
             rows.flush();
+            sayHowToRecordCallers(rows, status);
         }
         rows.listing.end();
         if (since == null || first == oldest) {
             sayWhereItBegins(furthest, oldest);
+        }
+    }
+
+    private void sayHowToRecordCallers(Rows rows, Status status) {
+        if (rows.lacksCaller
+                && !saidHowToRecordCallers
+                && !globals().format().isJson()
+                && status.getFeatureLevel() < LogEntry.Write.CALLER_LEVEL
+                && status.getMaxFeatureLevel() >= LogEntry.Write.CALLER_LEVEL) {
+            saidHowToRecordCallers = true;
+            globals()
+                    .say("Callers are not recorded yet; to record them: "
+                            + SuggestedCommands.of(globals())
+                                    .address(Step.run("feature-level", "raise")));
         }
     }
 
@@ -230,7 +254,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         long next = first;
         while (next <= end) {
             byte[] records = records(log, next, RemoteLog.PAGE_BYTES, stats);
-            long after = RecordDecoder.read(records, next, prefix, entry -> {
+            long after = rows.decoder.read(records, next, log::recordsIfKept, entry -> {
                 if (entry.index() <= end) {
                     rows.add(new LogRow(entry, entry.index() <= stats.getCommitIndex()));
                 }
@@ -279,10 +303,10 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             }
         };
         long oldest = looksBack() && StoppedArchive.exists(directory)
-                ? showArchived(directory, start.index, show)
+                ? showArchived(directory, start.index, rows.decoder, show)
                 : Long.MAX_VALUE;
         StoppedNode.Contents contents =
-                StoppedNode.read(directory, globals().delayedProgress(), prefix, show);
+                StoppedNode.read(directory, globals().delayedProgress(), rows.decoder, show);
         rows.flush();
         rows.listing.end();
         if (start.index == begin()) {
@@ -314,12 +338,18 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     }
 
     /** Passes on the entries that precede a stopped node's log, and returns the oldest index. */
-    private long showArchived(Path directory, long first, Consumer<LogEntry> show) {
+    private long showArchived(
+            Path directory, long first, LogDecoder decoder, Consumer<LogEntry> show) {
         try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress())) {
             long oldest = archive.reach().getFirstIndex();
+            LogDecoder.Past past = (index, maxBytes) ->
+                    index < oldest ? new byte[0] : archive.records(index, maxBytes);
             for (long next = Math.max(oldest, first);
                     next < archive.logStart() && next <= end(); ) {
-                next = RecordDecoder.read(archive.records(next), next, prefix, show);
+                next = decoder.read(archive.records(next), next, past, show);
+            }
+            if (end() >= archive.logStart()) {
+                decoder.continueAfter(archive.logStart() - 1, past);
             }
             return oldest;
         }
@@ -330,13 +360,23 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         private final Listing<LogRow> listing =
                 globals().output().listing(LogRow.shape(isSearch(), values));
         private final Deque<LogRow> waiting = new ArrayDeque<>();
+        private final LogDecoder decoder = new LogDecoder(prefix);
         private @Nullable Integer onlyNewest;
+        private boolean lacksCaller;
 
         Rows(@Nullable Integer onlyNewest) {
             this.onlyNewest = onlyNewest;
+            if (globals().format() == OutputFormat.TABLE && !values) {
+                int columns = globals().console().columns();
+                // Changes of members and leaders are rare, and their names are worth a second line.
+                listing.cutTo(row -> row.entry().write() == null ? Integer.MAX_VALUE : columns);
+            }
         }
 
         void add(LogRow row) {
+            LogEntry.Write write = row.entry().write();
+            lacksCaller |=
+                    write != null && write.by() == null && !write.operations().isEmpty();
             if (!row.entry().isByAnyOf(by)) {
                 return;
             }

@@ -7,12 +7,14 @@ import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.LogVerify;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
 import java.io.Closeable;
 import java.time.Duration;
@@ -53,9 +55,24 @@ final class RemoteLog implements Closeable {
                 .getLogStats();
     }
 
-    /** Reads and verifies one page of entries, starting at {@code from}. */
-    List<LogEntry> read(long from) {
-        return read(from, PAGE_BYTES);
+    Status status() {
+        Request.Builder request = Request.newBuilder();
+        request.getStatusBuilder();
+        return ask(request).response().getStatus();
+    }
+
+    /** Reads a page from the log, or else from the archive. It is empty if neither has it. */
+    byte[] recordsIfKept(long from, int maxBytes) {
+        LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
+        Outcome outcome = send(Request.newBuilder().setLogRead(read));
+        if (outcome.code() == ErrorCode.INVALID) {
+            outcome = send(
+                    Request.newBuilder().setArchiveRead(ArchiveRead.newBuilder().setLog(read)));
+        }
+        return switch (outcome.code()) {
+            case INVALID, NOT_FOUND, CORRUPT, FAILED, BUSY -> new byte[0];
+            default -> Failure.check(outcome).body().toByteArray();
+        };
     }
 
     /**
@@ -78,11 +95,15 @@ final class RemoteLog implements Closeable {
         return ask(Request.newBuilder().setLogVerify(verify)).response().getLogVerified();
     }
 
-    private Outcome ask(Request.Builder request) {
+    private Outcome send(Request.Builder request) {
         ClusterClient client = probe.client();
-        Outcome outcome = timeout == null
+        return timeout == null
                 ? client.ask(node, request.build())
                 : client.ask(node, request.build(), timeout);
+    }
+
+    private Outcome ask(Request.Builder request) {
+        Outcome outcome = send(request);
         if (outcome.code() == ErrorCode.CORRUPT) {
             throw Failure.of(outcome)
                     .withNext(Step.of("stop " + node + ", then on its host:")

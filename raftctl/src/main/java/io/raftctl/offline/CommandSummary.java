@@ -17,10 +17,25 @@ import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */
 final class CommandSummary implements Command.Handler<String> {
+    /** Names only a transaction's first operation. Scripts know this text as "summary". */
+    static final CommandSummary BRIEF = new CommandSummary(false);
+
+    /** Names the first keys of a transaction, however deeply they are nested. */
+    static final CommandSummary WITH_KEYS = new CommandSummary(true);
+
+    private static final int NAMED = 5;
+
+    private final boolean withKeys;
+
+    private CommandSummary(boolean withKeys) {
+        this.withKeys = withKeys;
+    }
+
     @Override
     public String put(Put c) {
         return "put " + text(c.key()) + bytes(c.value());
@@ -52,12 +67,51 @@ final class CommandSummary implements Command.Handler<String> {
 
     @Override
     public String transaction(Transaction t) {
+        if (withKeys) {
+            return "txn: " + withKeys(t);
+        }
         return "txn"
                 + (t.comparisons().isEmpty()
                         ? ""
                         : " with " + Phrases.count(t.comparisons().size(), "condition"))
                 + ": " + branch(t.then())
                 + (t.otherwise().isEmpty() ? "" : "; else " + branch(t.otherwise()));
+    }
+
+    /** The keys come before the conditions, because a terminal may cut the end. */
+    private String withKeys(Transaction t) {
+        return withKeys(t.then())
+                + (t.comparisons().isEmpty()
+                        ? ""
+                        : " on " + Phrases.count(t.comparisons().size(), "condition"))
+                + (t.otherwise().isEmpty() ? "" : "; else " + withKeys(t.otherwise()));
+    }
+
+    private String withKeys(List<TransactionOp> branch) {
+        List<TransactionOp> ops =
+                branch.stream().flatMap(CommandSummary::leaves).toList();
+        return ops.isEmpty()
+                ? "nothing"
+                : ops.stream().limit(NAMED).map(this::operation).collect(Collectors.joining(", "))
+                        + (ops.size() > NAMED ? " and " + (ops.size() - NAMED) + " more" : "")
+                        + (branch.stream().anyMatch(CommandSummary::isConditional)
+                                ? " (conditional)"
+                                : "");
+    }
+
+    private static Stream<TransactionOp> leaves(TransactionOp op) {
+        return op instanceof Transaction t
+                ? Stream.concat(
+                                t.then().stream(),
+                                t.comparisons().isEmpty() ? Stream.empty() : t.otherwise().stream())
+                        .flatMap(CommandSummary::leaves)
+                : Stream.of(op);
+    }
+
+    private static boolean isConditional(TransactionOp op) {
+        return op instanceof Transaction t
+                && (!t.comparisons().isEmpty()
+                        || t.then().stream().anyMatch(CommandSummary::isConditional));
     }
 
     private String branch(List<TransactionOp> branch) {

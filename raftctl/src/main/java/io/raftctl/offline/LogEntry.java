@@ -8,7 +8,6 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +20,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type "command", "noop" or "config"
  * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
+ * @param summary what the entry holds, in the words that scripts know
+ * @param description what the entry changes, for people
+ * @param leader the leader of the entry's term, or null if that is unknown
  * @param crc the record's checksum, which also covers all earlier records
- * @param write the details of a client's command, or null if there are none or nobody asked
+ * @param write the details of a client's command, or null if there are none
  */
 public record LogEntry(
         long index,
@@ -31,6 +33,8 @@ public record LogEntry(
         long sizeBytes,
         long timeMs,
         String summary,
+        String description,
+        @Nullable String leader,
         int crc,
         @Nullable Write write) {
     /**
@@ -47,6 +51,9 @@ public record LogEntry(
             long sequence,
             boolean isExpiry,
             List<Operation> operations) {
+        /** The feature level from which writes name their callers. */
+        public static final int CALLER_LEVEL = Proposal.CALLER_LEVEL;
+
         /** How many characters of its id name a session. */
         public static final int SESSION_CHARS = 8;
 
@@ -59,17 +66,6 @@ public record LogEntry(
         }
     }
 
-    public LogEntry(
-            long index,
-            long term,
-            String type,
-            long sizeBytes,
-            long timeMs,
-            String summary,
-            int crc) {
-        this(index, term, type, sizeBytes, timeMs, summary, crc, null);
-    }
-
     public @Nullable String by() {
         return write == null ? null : write.by;
     }
@@ -79,67 +75,80 @@ public record LogEntry(
         return names.isEmpty() || write != null && names.stream().anyMatch(write::isBy);
     }
 
-    static LogEntry detailed(Entry entry) {
-        LogEntry e = of(entry);
-        return new LogEntry(
-                e.index, e.term, e.type, e.sizeBytes, e.timeMs, e.summary, e.crc, write(entry));
-    }
-
-    /** The summary says why a command is unreadable. */
-    private static @Nullable Write write(Entry entry) {
-        if (entry.type() != EntryType.COMMAND) {
-            return null;
-        }
-        try {
-            Proposal p = CommandCodec.decode(
-                    entry.buffer(), entry.payloadOffset(), entry.payloadLength());
-            return new Write(
-                    p.caller().length == 0 ? null : new String(p.caller(), StandardCharsets.UTF_8),
-                    p.hasSession() ? p.stamp().session().toString() : null,
-                    p.stamp().sequence(),
-                    p.command() instanceof MvccCommand.Expire,
-                    Operation.of(p.command()));
-        } catch (IllegalArgumentException unreadable) {
-            return null;
-        }
-    }
-
+    /** Decodes an entry without regard to the entries before it. */
     static LogEntry of(Entry entry) {
+        return of(entry, null, null);
+    }
+
+    /** {@code before} is the configuration that precedes the entry, if that is known. */
+    static LogEntry of(Entry entry, @Nullable String leader, @Nullable Configuration before) {
         String type = switch (entry.type()) {
             case NOOP -> "noop";
             case CONFIGURATION -> "config";
             case COMMAND -> "command";
         };
+        Content content = content(entry, before);
         return new LogEntry(
                 entry.index(),
                 entry.term(),
                 type,
                 entry.length(),
                 entry.wallTimeMs(),
-                summary(entry),
-                entry.crc());
+                content.summary,
+                content.description,
+                leader,
+                entry.crc(),
+                content.write);
     }
 
-    private static String summary(Entry entry) {
-        try {
-            return switch (entry.type()) {
-                case NOOP ->
-                    ForcedInstall.isBarrier(entry)
-                            ? "barrier for snapshot install --force"
-                            : "term " + entry.term() + " begins" + leader(entry);
-                case CONFIGURATION -> summary(ConfigurationCodec.decode(entry.payload()));
-                case COMMAND ->
-                    CommandCodec.decode(
-                                    entry.buffer(), entry.payloadOffset(), entry.payloadLength())
-                            .command()
-                            .accept(new CommandSummary());
-            };
-        } catch (IllegalArgumentException e) {
-            return "unreadable: " + e.getMessage();
+    private record Content(
+            String summary, String description, @Nullable Write write) {
+        Content(String text) {
+            this(text, text, null);
         }
     }
 
-    private static String leader(Entry noop) {
+    private static Content content(Entry entry, @Nullable Configuration before) {
+        try {
+            return switch (entry.type()) {
+                case NOOP ->
+                    new Content(
+                            ForcedInstall.isBarrier(entry)
+                                    ? "barrier for snapshot install --force"
+                                    : "term " + entry.term() + " begins" + election(entry));
+                case CONFIGURATION -> {
+                    Configuration next = ConfigurationCodec.decode(entry.payload());
+                    yield new Content(
+                            summary(next),
+                            entry.index() == 1
+                                    ? ConfigurationChange.first(next)
+                                    : ConfigurationChange.of(before, next),
+                            null);
+                }
+                case COMMAND ->
+                    content(CommandCodec.decode(
+                            entry.buffer(), entry.payloadOffset(), entry.payloadLength()));
+            };
+        } catch (IllegalArgumentException e) {
+            return new Content("unreadable: " + e.getMessage());
+        }
+    }
+
+    private static Content content(Proposal p) {
+        return new Content(
+                p.command().accept(CommandSummary.BRIEF),
+                p.command().accept(CommandSummary.WITH_KEYS),
+                new Write(
+                        p.caller().length == 0
+                                ? null
+                                : new String(p.caller(), StandardCharsets.UTF_8),
+                        p.hasSession() ? p.stamp().session().toString() : null,
+                        p.stamp().sequence(),
+                        p.command() instanceof MvccCommand.Expire,
+                        Operation.of(p.command())));
+    }
+
+    private static String election(Entry noop) {
         ElectionResult result = ElectionResult.of(noop);
         return result == null
                 ? ""

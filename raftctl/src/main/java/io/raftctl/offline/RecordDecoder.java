@@ -24,22 +24,11 @@ public final class RecordDecoder {
 
     /**
      * Works like {@link #read}, but passes only the entries that may change a key with the prefix,
-     * or all entries if it is null, with their details. Returns the index after the last record.
+     * or all entries if it is null. Returns the index after the last record.
      */
     public static long read(
             byte[] bytes, long first, byte @Nullable [] prefix, Consumer<LogEntry> to) {
-        List<Entry> entries = entries(bytes, first);
-        entries.forEach(decoding(prefix, to));
-        return first + entries.size();
-    }
-
-    static Consumer<Entry> decoding(byte @Nullable [] prefix, Consumer<LogEntry> to) {
-        WrittenKeys keys = prefix == null ? null : new WrittenKeys(prefix);
-        return entry -> {
-            if (keys == null || keys.matches(entry)) {
-                to.accept(LogEntry.detailed(entry));
-            }
-        };
+        return new LogDecoder(prefix).read(bytes, first, LogDecoder.Past.NONE, to);
     }
 
     static List<Entry> entries(byte[] bytes, long first) {

@@ -115,7 +115,8 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
         return records(from, PAGE_BYTES);
     }
 
-    private byte[] records(long from, int maxBytes) {
+    /** Reads the record at index {@code from}, and the following ones up to {@code maxBytes}. */
+    public byte[] records(long from, int maxBytes) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         long last = replica.committedIndex();
         for (Entry entry : StoppedDirectory.translated(

@@ -76,16 +76,17 @@ public final class StoppedNode {
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
     public static Contents read(Path directory, ByteMeters meters, Consumer<LogEntry> entries) {
-        return read(directory, meters, null, entries);
+        return read(directory, meters, new LogDecoder(null), entries);
     }
 
-    /** Passes only the entries that may change a key with the prefix, unless it is null. */
+    /** Passes the entries through a decoder, which may have seen earlier ones. */
     public static Contents read(
-            Path directory,
-            ByteMeters meters,
-            byte @Nullable [] prefix,
-            Consumer<LogEntry> entries) {
-        return scan(directory, meters, true, RecordDecoder.decoding(prefix, entries));
+            Path directory, ByteMeters meters, LogDecoder decoder, Consumer<LogEntry> entries) {
+        return scan(
+                directory,
+                meters,
+                true,
+                entry -> decoder.accept(entry, LogDecoder.Past.NONE, entries));
     }
 
     /** Verifies the directory as it is. */

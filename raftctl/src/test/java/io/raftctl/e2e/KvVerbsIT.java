@@ -63,6 +63,10 @@ class KvVerbsIT {
         deletionsAndMistakes();
         imports();
         fences();
+        // The cluster's own entries shift the indexes.
+        transcript
+                .replacing("(?m)^(\\d+ {9})\\d+ +(?=put|delete)", "$1N      ")
+                .replacing("(\"version\":0,\"index\":)\\d+", "$1N");
         transcript.verify("kv-coordination");
         assertThat(cli().run("status").out()).contains("; history from revision 5 (");
         assertThat(daemons.status()
@@ -72,7 +76,7 @@ class KvVerbsIT {
                 .isEqualTo(5);
         assertThat(cli().run("log", "show", "--from", "1", "-o", "wide").out())
                 .contains(
-                        "txn with 1 condition: put owner (5 B)",
+                        "txn: put owner (5 B) on 1 condition",
                         "txn: put a/alive (3 B) for 1h",
                         "txn: del a/...",
                         "drop the history before revision 5",

@@ -47,7 +47,7 @@ class ManyKeysIT {
     void aLargeDeletionIsReadInPagesAndUndoneInWideWrites() {
         Cli cli = start().stdin(lines(KEYS, "v"));
         assertThat(cli.run("kv", "import").out()).contains(KEYS + " created");
-        assertThat(cli.run("log", "show", "-o", "wide").out()).contains("and 599 more");
+        assertThat(cli.run("log", "show", "-o", "wide").out()).contains("and 595 more");
         long revision =
                 cluster.look("kv", "del", "--prefix", "k", "-y").get("revision").getAsLong();
         String index = cli.run("log", "show", "--last", "1", "--prefix", "k", "-o", "jsonl")

@@ -84,7 +84,12 @@ class PointInTimeIT {
                                 "--from",
                                 "" + index)
                         .out())
-                .containsPattern("(?m)^" + index + " .*del app/");
+                .containsPattern("(?m)^" + index + " .* n1 .*del app/");
+        assertThat(cluster.inside(
+                                "log", "show", "--data-dir", data, "--from", "" + (index + WRITES))
+                        .out())
+                .as("the leader, whose election is in the archive")
+                .containsPattern(" n1 .*put other/");
         JsonObject stopped =
                 save("stopped.snap", "--data-dir", data, "--before", Long.toString(index));
         assertThat(stopped.get("checksum"))

@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -145,6 +146,37 @@ class UndoIT {
 
         assertThat(daemons.inside("undo", retry, "--yes").err())
                 .contains("only repeated entry " + original + "; undo that one");
+    }
+
+    @Test
+    void undoesARevisionWithAndWithoutTheHistory() {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        for (String key : List.of("a", "b", "c", "d")) {
+            daemons.look("kv", "put", key, "wrong");
+        }
+        daemons.look("snapshot", "take");
+        assertThat(daemons.inside("undo", "--revision", "2..3", "--dry-run").out())
+                .contains("(revision 2..3)", "\n  - b  - c\n");
+        assertThat(daemons.inside("undo", "--revision", "4", "--yes").err()).contains("\n  - d\n");
+        JsonObject undo = newest(daemons, "--prefix", "d");
+        assertThat(undo.get("description").getAsString()).isEqualTo("txn: del d (conditional)");
+        assertThat(undo.get("summary").getAsString()).isEqualTo("txn: a nested txn");
+
+        JsonObject change = daemons.look("kv", "history", "d")
+                .getAsJsonArray("changes")
+                .get(0)
+                .getAsJsonObject();
+        assertThat(change.get("index")).isEqualTo(undo.get("index"));
+        assertThat(daemons.look("undo", "--revision", change.get("revision").getAsString(), "--yes")
+                        .get("from"))
+                .isEqualTo(undo.get("index"));
+        assertThat(daemons.inside("kv", "get", "d").out()).contains("wrong");
+        assertThat(daemons.inside("undo", "--revision", "99").err())
+                .contains("no write made revision 99: the newest is 7");
+        assertThat(daemons.inside("undo", "3", "--revision", "1").err())
+                .contains("cannot be used with");
+        assertThat(daemons.inside("undo").err()).contains("INDEX or --revision is missing");
     }
 
     /** Sends a write with its own session, and returns the index of its entry. */

@@ -80,12 +80,12 @@ class LogCommandTest {
         assertThat(result.exit()).isZero();
         assertThat(result.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "INDEX TERM TYPE SIZE COMMITTED BY WHAT",
-                        "1 0 config 87B yes - voters n1=127.0.0.1:7001",
-                        "2 1 noop 48B yes - term 1 begins",
-                        "3 1 command 102B yes - put a (5 B)",
-                        "4 1 command 100B yes - cas b\\x0a (1 B), expecting ab...",
-                        "5 1 command 101B no - incr c by -3");
+                        "INDEX TERM LEADER COMMITTED BY WHAT",
+                        "1 0 - yes - new cluster of n1",
+                        "2 1 - yes - term 1 begins",
+                        "3 1 - yes - put a (5 B)",
+                        "4 1 - yes - cas b\\x0a (1 B), expecting absent",
+                        "5 1 - no - incr c by -3");
         assertThat(cluster.cli().run("log", "show", "--from", "4", "--values").out())
                 .contains("if b\\x0a mod_revision equal 0; put b\\x0a '");
         assertThat(asked).containsOnly("n1");
@@ -101,7 +101,8 @@ class LogCommandTest {
                         + "\"time\":\"2023-11-14T22:13:20.456Z\",\"summary\":\"incr c by -3\","
                         + "\"by\":null,\"session\":\"00000000-0000-0001-0000-000000000002\","
                         + "\"operations\":[{\"op\":\"incr\",\"branch\":null,\"key\":\"c\","
-                        + "\"keyBase64\":\"Yw==\",\"detail\":\"by -3\"}]}\n");
+                        + "\"keyBase64\":\"Yw==\",\"detail\":\"by -3\"}],"
+                        + "\"leader\":null,\"description\":\"incr c by -3\"}\n");
         assertThat(cluster.cli().run("log", "show", "-o", "json").json().getAsJsonArray("entries"))
                 .hasSize(5);
     }

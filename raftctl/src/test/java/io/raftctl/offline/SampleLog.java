@@ -7,7 +7,10 @@ import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event.LeaderContact;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
@@ -29,6 +32,7 @@ public final class SampleLog {
     static final UUID CLUSTER = new UUID(7, 7);
 
     private static final byte NOOP = 1;
+    private static final byte CONFIGURATION = 2;
     private static final byte COMMAND = 3;
 
     /** The wall time of the entries after the first, until time {@link #passes}. */
@@ -109,6 +113,24 @@ public final class SampleLog {
         return this;
     }
 
+    /** Begins the next term with this leader. */
+    SampleLog elected(ReplicaId leader) {
+        return nextTerm()
+                .elected(new ElectionResult(
+                                leader,
+                                List.of(leader),
+                                List.of(),
+                                new LeaderContact(null, 0, false),
+                                false,
+                                1)
+                        .encode());
+    }
+
+    SampleLog configured(Configuration next) {
+        add(CONFIGURATION, ConfigurationCodec.encode(next));
+        return this;
+    }
+
     List<Entry> entries() {
         return entries;
     }
@@ -176,12 +198,15 @@ public final class SampleLog {
         return stopped(directory, new SampleLog(Configuration.of(voters)).entries);
     }
 
-    private static Path stopped(Path directory, List<Entry> entries) throws IOException {
+    static Path stopped(Path directory, List<Entry> entries) throws IOException {
         try (DataDirectory storage = open(directory)) {
             storage.form(CLUSTER, entries.get(0));
-            persist(storage, new HardState(1, null), List.of());
+            persist(
+                    storage,
+                    new HardState(entries.get(entries.size() - 1).term(), null),
+                    List.of());
             persist(storage, null, entries.subList(1, 3));
-            persist(storage, null, entries.subList(3, 5));
+            persist(storage, null, entries.subList(3, entries.size()));
         }
         return directory;
     }
