@@ -1,7 +1,6 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
@@ -15,7 +14,6 @@ import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.WireText;
-
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -26,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts dashboard polls to and from the lines of a recording. A poll is the result of querying
@@ -102,6 +101,13 @@ final class RecordingCodec {
                 .put("from", lines.isEmpty() ? 0 : lines.get(0).index())
                 .put("kept", kept)
                 .array("lines", lines.subList(kept, lines.size()), RecordingCodec::line);
+        if (!log.marks().equals(marks(previous))) {
+            json.array("marks", log.marks(), RecordingCodec::line);
+        }
+    }
+
+    private static List<Line> marks(@Nullable LogTail log) {
+        return log == null ? List.of() : log.marks();
     }
 
     private static void line(Json json, Line line) {
@@ -224,7 +230,16 @@ final class RecordingCodec {
         if (lines.size() != kept) {
             throw new IllegalArgumentException("entries are missing before this line");
         }
-        for (JsonFields line : log.objects("lines")) {
+        lines.addAll(lines(log, "lines"));
+        return new LogTail(
+                log.number("commitIndex"),
+                lines,
+                log.has("marks") ? lines(log, "marks") : marks(known));
+    }
+
+    private static List<Line> lines(JsonFields log, String name) {
+        List<Line> lines = new ArrayList<>();
+        for (JsonFields line : log.objects(name)) {
             lines.add(new Line(
                     line.number("index"),
                     line.number("term"),
@@ -234,6 +249,6 @@ final class RecordingCodec {
                     line.string("summary"),
                     (int) line.number("crc")));
         }
-        return new LogTail(log.number("commitIndex"), lines);
+        return lines;
     }
 }

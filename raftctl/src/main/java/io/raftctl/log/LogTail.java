@@ -7,8 +7,10 @@ import java.util.List;
  *
  * @param commitIndex the node's commit index
  * @param lines the entries in index order, without gaps
+ * @param marks earlier entries, in index order, that show where the terms begin and end. All
+ *     entries between two of the same term have that term too.
  */
-public record LogTail(long commitIndex, List<Line> lines) {
+public record LogTail(long commitIndex, List<Line> lines, List<Line> marks) {
     /**
      * One entry, with a short, printable summary.
      *
@@ -28,5 +30,10 @@ public record LogTail(long commitIndex, List<Line> lines) {
 
     public LogTail {
         lines = List.copyOf(lines);
+        marks = List.copyOf(marks);
+    }
+
+    public LogTail(long commitIndex, List<Line> lines) {
+        this(commitIndex, lines, List.of());
     }
 }

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.log.LogTail.Line;
 import io.raftctl.offline.DamageException;
+import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.output.Text;
 import io.raftd.client.view.NodeView;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A poll reads a node's log only if the node's status shows a change. The poll fetches only new
  * entries, in at most two requests. Entries that do not fit are left for the next poll. If a log
  * was truncated or has advanced too far, the reader discards the cached tail and fetches it afresh,
- * which can take two more requests.
+ * which can take two more requests. {@link TermMarks} finds the terms of the entries before the
+ * tail.
  */
 public final class LogTailReader {
     /** The number of entries kept per node. */
@@ -34,9 +37,30 @@ public final class LogTailReader {
 
     private final ClusterProbe probe;
     private final Duration timeout;
-    private final Map<String, List<Line>> known = new HashMap<>();
+    private final Map<String, FollowedLog> known = new HashMap<>();
 
     private @Nullable String denial;
+
+    /** What the reader knows of one node's log. */
+    private static final class FollowedLog {
+        final RemoteLog remote;
+        final LogDecoder decoder = new LogDecoder(null);
+        final TermMarks marks = new TermMarks();
+        List<Line> lines = List.of();
+
+        FollowedLog(RemoteLog remote) {
+            this.remote = remote;
+        }
+
+        Optional<Line> at(long index) {
+            try {
+                return remote.read(index, 1).stream().findFirst().map(LogTailReader::line);
+            } catch (Failure | DamageException unreadable) {
+                Failure.checkInterrupted();
+                return Optional.empty();
+            }
+        }
+    }
 
     /** Creates a reader that uses the probe's client, with the given timeout per request. */
     public LogTailReader(ClusterProbe probe, Duration timeout) {
@@ -52,9 +76,9 @@ public final class LogTailReader {
             Status status = node.status();
             String id = node.id();
             if (status != null && id != null && !tails.containsKey(id)) {
-                List<Line> lines = lines(node.address(), status);
-                if (lines != null) {
-                    tails.put(id, new LogTail(status.getCommitIndex(), lines));
+                LogTail tail = tail(node.address(), status);
+                if (tail != null) {
+                    tails.put(id, tail);
                 }
             }
         }
@@ -67,13 +91,18 @@ public final class LogTailReader {
     }
 
     /** Updates and returns one node's tail. Returns null if the log cannot be read. */
-    private @Nullable List<Line> lines(String address, Status status) {
-        List<Line> before = known.getOrDefault(address, List.of());
-        known.remove(address);
+    private @Nullable LogTail tail(String address, Status status) {
+        FollowedLog log = known.computeIfAbsent(
+                address, unused -> new FollowedLog(new RemoteLog(probe, address, timeout)));
+        List<Line> before = log.lines;
+        log.lines = List.of();
         try {
-            List<Line> now = next(new RemoteLog(probe, address, timeout), before, status);
-            known.put(address, now);
-            return now;
+            log.lines = next(log, before, status);
+            long commit = status.getCommitIndex();
+            return new LogTail(
+                    commit,
+                    log.lines,
+                    log.marks.update(log.lines, status.getFirstIndex(), commit, log::at));
         } catch (Failure | DamageException e) {
             Failure.checkInterrupted();
             if (e instanceof Failure failure && failure.code() == ErrorCode.DENIED) {
@@ -83,7 +112,7 @@ public final class LogTailReader {
         }
     }
 
-    private static List<Line> next(RemoteLog log, List<Line> before, Status status) {
+    private static List<Line> next(FollowedLog log, List<Line> before, Status status) {
         long last = status.getLastIndex();
         List<Line> lines = before;
         if (!before.isEmpty() && !isEnd(before, last, status.getLastTerm())) {
@@ -112,10 +141,10 @@ public final class LogTailReader {
      * Returns the known entries followed by the new ones. The read starts at the last known entry.
      * If that entry has changed, the log was truncated and the result is empty.
      */
-    private static List<Line> extend(RemoteLog log, List<Line> before) {
+    private static List<Line> extend(FollowedLog log, List<Line> before) {
         Line end = end(before);
         List<Line> more = read(log, end.index(), end.sizeBytes());
-        if (more.isEmpty() || !more.get(0).equals(end)) {
+        if (more.isEmpty() || more.get(0).crc() != end.crc()) {
             return List.of();
         }
         List<Line> lines = new ArrayList<>(before);
@@ -124,7 +153,7 @@ public final class LogTailReader {
     }
 
     /** Reads an entry that fills a whole page. The result is empty until the entry is on disk. */
-    private static List<Line> large(RemoteLog log, long index) {
+    private static List<Line> large(FollowedLog log, long index) {
         try {
             return read(log, index, 0);
         } catch (Failure e) {
@@ -139,7 +168,7 @@ public final class LogTailReader {
      * Reads entries in {@code first..last} with at most two requests. Prefers the newest entries if
      * not all fit.
      */
-    private static List<Line> newest(RemoteLog log, long first, long last) {
+    private static List<Line> newest(FollowedLog log, long first, long last) {
         List<Line> page = read(log, first, 0);
         if (page.isEmpty() || end(page).index() >= last) {
             return page;
@@ -152,13 +181,19 @@ public final class LogTailReader {
         return lines;
     }
 
-    private static List<Line> read(RemoteLog log, long from, long extraBytes) {
+    private static List<Line> read(FollowedLog log, long from, long extraBytes) {
         int maxBytes = (int) Math.min(Integer.MAX_VALUE, PAGE_BYTES + extraBytes);
-        return log.read(from, maxBytes).stream().map(LogTailReader::line).toList();
+        List<Line> lines = new ArrayList<>();
+        log.decoder.read(
+                log.remote.records(from, maxBytes),
+                from,
+                LogDecoder.Past.NONE,
+                entry -> lines.add(line(entry)));
+        return lines;
     }
 
     private static Line line(LogEntry entry) {
-        String summary = Text.printable(entry.summary().getBytes(StandardCharsets.UTF_8));
+        String summary = Text.printable(entry.description().getBytes(StandardCharsets.UTF_8));
         return new Line(
                 entry.index(),
                 entry.term(),

@@ -319,4 +319,20 @@ class RecordingTest {
         assertThat(new RecordingCodec().read(new RecordingCodec().write(denied)))
                 .isEqualTo(denied);
     }
+
+    @Test
+    void marksOfTermsAreRecordedOnlyWhenTheyChange() {
+        LogTail bare = tail(50, 51, 0);
+        LogTail marked = new LogTail(50, bare.lines(), tail(1, 2, 0).lines());
+        List<LogTail> tails = List.of(marked, marked, bare);
+        List<String> lines = tails.stream()
+                .map(tail -> Poll.of(null, 5, List.of(), List.of(), Map.of("n1", tail), null, null))
+                .map(new RecordingCodec()::write)
+                .toList();
+        assertThat(lines.get(1)).doesNotContain("marks");
+        assertThat(lines.stream()
+                        .map(new RecordingCodec()::read)
+                        .map(poll -> poll.logs().get("n1")))
+                .containsExactlyElementsOf(tails);
+    }
 }

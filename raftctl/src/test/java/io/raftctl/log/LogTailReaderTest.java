@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class LogTailReaderTest {
     private final ClusterProbe probe = new ClusterProbe(cluster.cli().globals(), TIMEOUT);
     private final LogTailReader tails = new LogTailReader(probe, TIMEOUT);
 
-    /** The start index of each read request that n1 received. */
+    /** The start index of each request for a page that n1 received. */
     private final List<Long> asked = new CopyOnWriteArrayList<>();
 
     private volatile SampleLog log = new SampleLog(new UUID(1, 3));
@@ -62,7 +63,9 @@ class LogTailReaderTest {
             return Answer.failed(ErrorCode.FAILED, "only n1 has a log here");
         }
         LogRead read = request.getLogRead();
-        asked.add(read.getFrom());
+        if (read.getMaxBytes() > 1) {
+            asked.add(read.getFrom());
+        }
         byte[] records = log.records(read.getFrom());
         int limit = Math.min(read.getMaxBytes(), 1 << 20);
         int end = ByteBuffer.wrap(records).getInt(0);
@@ -185,5 +188,13 @@ class LogTailReaderTest {
                 .isEmpty();
         cluster.on(OpCase.LOG_READ, this::read);
         assertThat(indexes()).containsExactly(range(1, 21));
+    }
+
+    @Test
+    void marksTheTermsBeforeTheTail() {
+        fill(300, 10);
+        Awaitility.await()
+                .untilAsserted(() ->
+                        assertThat(tail().marks()).extracting(Line::index).containsExactly(1L, 2L));
     }
 }

@@ -310,6 +310,16 @@ public final class Dashboard {
         }
     }
 
+    void showFork() {
+        for (int view = 0; view < panes.size(); view++) {
+            if (panes.get(view).selectFork(shown)) {
+                show(view);
+                return;
+            }
+        }
+        message = "The entries that were read show no fork";
+    }
+
     void reload() {
         if (pane().listsKeys()) {
             browser.reload();

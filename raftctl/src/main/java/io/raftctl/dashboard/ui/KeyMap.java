@@ -44,6 +44,7 @@ final class KeyMap {
             bind("PgDn, ^F", "page down", d -> d.movePages(1), "PageDown", "^f"),
             bind("g, Home", "first row", d -> d.move(-Integer.MAX_VALUE), "g", "Home"),
             bind("G, End", "newest row, and follow", d -> d.move(Integer.MAX_VALUE), "G", "End"),
+            bind("f", "go to the logs' fork", Dashboard::showFork, "f"),
             bind("Enter", "open the selected row", Dashboard::details, "Enter"),
             bind(
                     "Esc",

@@ -70,21 +70,49 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
         }
     }
 
-    /** Returns a row for each fetched index, in ascending order. */
+    /** Returns a row for each index of the tails and for each fork, in ascending order. */
     static List<LogRow> all(DashboardState dashboard) {
         TreeMap<Long, Map<String, LogTail.Line>> indexes = new TreeMap<>();
         List<NodeLog> logs = logs(dashboard);
+        List<LogFork> forks = LogFork.all(LogOutline.all(dashboard));
+        forks.forEach(fork -> indexes.put(fork.index(), new LinkedHashMap<>()));
         for (NodeLog log : logs) {
             for (LogTail.Line line : log.tail().lines()) {
                 indexes.computeIfAbsent(line.index(), i -> new LinkedHashMap<>())
                         .put(log.node(), line);
             }
         }
+        for (NodeLog log : logs) {
+            for (LogTail.Line mark : log.tail().marks()) {
+                Map<String, LogTail.Line> lines = indexes.get(mark.index());
+                if (lines != null) {
+                    lines.put(log.node(), mark);
+                }
+            }
+        }
+        indexes.values().removeIf(Map::isEmpty);
         String leader =
                 dashboard.answered() == null ? null : dashboard.answered().leader();
         List<LogRow> rows = new ArrayList<>();
-        indexes.forEach((index, lines) -> rows.add(row(index, lines, logs, leader)));
+        indexes.forEach(
+                (index, lines) -> rows.add(row(index, lines, logs, leader).with(forks)));
         return rows;
+    }
+
+    /** Marks the entries on a fork as different, even if only one side's entry was read. */
+    private LogRow with(List<LogFork> forks) {
+        if (isFork() || forks.isEmpty()) {
+            return this;
+        }
+        Map<String, NodeEntry> marked = new LinkedHashMap<>(cells);
+        marked.replaceAll((node, cell) -> forks.stream().anyMatch(fork -> fork.covers(node, index))
+                ? new NodeEntry(Kind.DIFFERS, cell.line())
+                : cell);
+        return marked.equals(cells) ? this : new LogRow(index, entry, State.CONFLICT, marked);
+    }
+
+    boolean isFork() {
+        return state == State.CONFLICT || state == State.DIVERGED;
     }
 
     /**

@@ -13,14 +13,15 @@ import io.raftctl.dashboard.view.LogRow.Kind;
 import io.raftctl.dashboard.view.LogRow.NodeEntry;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Status;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** The dashboard's Log view. It shows the last entries of all nodes' logs side by side. */
+/** The dashboard's Log view. It shows each log as a bar, and their last entries side by side. */
 final class LogsView implements View<LogRow> {
-    private static final int MIN_ROWS = 8;
+    private static final int MIN_ROWS = 4;
+    private static final int MIN_BAR_WIDTH = 44;
     private static final int MAX_HEADER_WIDTH = 4;
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
@@ -35,9 +36,14 @@ final class LogsView implements View<LogRow> {
         List<NodeItem> nodes = NodeItem.all(input.state());
         boolean numbered =
                 nodes.stream().anyMatch(node -> canvas.width(node.name()) > MAX_HEADER_WIDTH);
-        Grid<NodeItem> logs = new Grid<>(logColumns(canvas, numbered));
-        layout.add(1, Panel.of("Logs", inside -> logs.draw(inside, nodes, -1)))
-                .rows(1 + nodes.size());
+        LogBars bars = new LogBars(input.state());
+        layout.add(
+                        0,
+                        new Panel(
+                                bars.title(),
+                                bars.note(),
+                                inside -> drawLogs(inside, bars, nodes, numbered)))
+                .rows(Math.min(1 + nodes.size(), layout.rows() - MIN_ROWS), 2 + nodes.size());
         String denial = input.state().logDenial();
         if (denial != null) {
             TextBlock text = new TextBlock()
@@ -57,11 +63,10 @@ final class LogsView implements View<LogRow> {
         }
         Grid<LogRow> entries = new Grid<>(entryColumns(canvas, nodes, numbered));
         Panel panel = Panel.of("Entries", inside -> {
+            int rows = inside.rows() > MIN_ROWS ? inside.rows() - 1 : inside.rows();
             entries.draw(
-                    inside.part(0, 0, inside.columns(), inside.rows() - 1),
-                    input.items(),
-                    input.selected());
-            inside.put(inside.columns() > Canvas.NARROW ? 2 : 0, inside.rows() - 1, legend(inside));
+                    inside.part(0, 0, inside.columns(), rows), input.items(), input.selected());
+            inside.put(inside.columns() > Canvas.NARROW ? 2 : 0, rows, legend(inside));
         });
         layout.add(0, panel.noted(input.count())).rows(MIN_ROWS).growing();
     }
@@ -82,33 +87,56 @@ final class LogsView implements View<LogRow> {
         return legend;
     }
 
-    private static List<GridColumn<NodeItem>> logColumns(Canvas canvas, boolean numbered) {
+    /** Draws the names, the bars, and as many figures as leave the bars enough room. */
+    private static void drawLogs(
+            Canvas canvas, LogBars bars, List<NodeItem> nodes, boolean numbered) {
+        GridColumn<NodeItem> names =
+                NodeItem.nameColumn(canvas, "NODE", canvas.columns() / 4, numbered);
+        new Grid<>(List.of(names)).draw(canvas, nodes, -1);
+        int left = width(canvas, names, nodes) + 4;
+        int right = canvas.columns();
+        List<GridColumn<NodeItem>> shown = new ArrayList<>();
+        for (GridColumn<NodeItem> column : figures(bars)) {
+            int width = width(canvas, column, nodes);
+            if (column.rank() > 0
+                    && right - left - width - 2 < Math.max(MIN_BAR_WIDTH, canvas.columns() / 2)) {
+                break;
+            }
+            shown.add(column.atLeast(width));
+            right -= width + 2;
+        }
+        new Grid<>(shown).draw(canvas.part(right, 0, canvas.columns(), canvas.rows()), nodes, -1);
+        bars.draw(canvas.part(left, 0, right - left, canvas.rows()), nodes);
+        canvas.put(2, 1 + nodes.size(), LogBars.legend(canvas));
+    }
+
+    private static int width(Canvas canvas, GridColumn<NodeItem> column, List<NodeItem> nodes) {
+        return nodes.stream()
+                .mapToInt(node -> canvas.width(column.cell().of(node, 0)))
+                .reduce(Math.max(column.minWidth(), column.header().length()), Math::max);
+    }
+
+    private static List<GridColumn<NodeItem>> figures(LogBars bars) {
         return List.of(
-                NodeItem.nameColumn(canvas, "NODE", canvas.columns(), numbered),
-                index("FIRST", 4, Status::getFirstIndex),
-                index("LAST", 0, Status::getLastIndex),
-                index("COMMITTED", 0, Status::getCommitIndex),
-                index("APPLIED", 2, Status::getAppliedIndex),
-                GridColumn.right("LAG", 1, NodeItem::lag).atLeast(4),
-                index(
-                        "SNAPSHOT",
-                        5,
-                        status ->
-                                status.getSnapshotIndex() == 0 ? null : status.getSnapshotIndex()),
+                index("COMMIT", 0, bars, LogOutline::commit),
+                index("LAST", 0, bars, LogOutline::last),
+                index("SNAPSHOT", 1, bars, LogOutline::snapshot),
+                index("FIRST", 1, bars, LogOutline::first),
                 GridColumn.<NodeItem>right(
                                 "SIZE",
-                                3,
+                                1,
                                 node -> node.field(status -> Text.size(status.getLogBytes())))
                         .atLeast(7),
-                GridColumn.left("STATE", 6, NodeItem::state)
-                        .atLeast(17)
-                        .styled(NodeItem::stateStyle));
+                GridColumn.right("APPLIED", 1, node -> node.field(Status::getAppliedIndex)));
     }
 
     private static GridColumn<NodeItem> index(
-            String header, int rank, Function<Status, @Nullable Object> field) {
-        return GridColumn.<NodeItem>right(header, rank, node -> node.field(field))
-                .atLeast(7);
+            String header, int rank, LogBars bars, Function<LogOutline, Long> field) {
+        return GridColumn.right(
+                header,
+                rank,
+                node -> ShortText.orNone(
+                        bars.of(node).map(field).filter(index -> index > 0).orElse(null)));
     }
 
     private static List<GridColumn<LogRow>> entryColumns(
@@ -137,7 +165,7 @@ final class LogsView implements View<LogRow> {
                         row -> ShortText.clock(row.entry().timeMs(), row.entry().timeMs()))
                 .faint());
         columns.add(GridColumn.<LogRow>rest("WHAT", LogsView::what)
-                .atLeast(24)
+                .atLeast(canvas.columns() > Canvas.NARROW ? 34 : 24)
                 .styled(row -> row.state().style));
         return columns;
     }

@@ -120,6 +120,19 @@ public final class Pane<T extends ViewItem> {
         return false;
     }
 
+    /** Selects the first entry at which the logs differ. Returns whether this pane lists one. */
+    public boolean selectFork(DashboardState state) {
+        if (view instanceof LogsView) {
+            for (T item : items(state)) {
+                if (item instanceof LogRow row && row.isFork()) {
+                    filter = "";
+                    return select(state, row);
+                }
+            }
+        }
+        return false;
+    }
+
     public boolean isSortable() {
         return !view.orders().isEmpty();
     }

@@ -113,7 +113,7 @@ final class PollFixture {
                 .setRecentlyActive(true);
     }
 
-    private Status.Builder status(String node) {
+    Status.Builder status(String node) {
         return Objects.requireNonNull(statuses.get(node));
     }
 
@@ -268,6 +268,18 @@ final class PollFixture {
             lines.add(own ? line(line.index(), term, (int) line.index()) : line);
         }
         logs.put(node, new LogTail(tail.commitIndex(), lines));
+        return this;
+    }
+
+    /** Gives a node a long log, as pairs of index and term. Only the last is in its tail. */
+    PollFixture outline(String node, long commit, long... pairs) {
+        List<LogTail.Line> marks = new ArrayList<>();
+        for (int i = 0; i < pairs.length; i += 2) {
+            marks.add(line(pairs[i], pairs[i + 1], 0));
+        }
+        LogTail.Line end = marks.remove(marks.size() - 1);
+        status(node).setCommitIndex(commit).setLastIndex(end.index()).setLastTerm(end.term());
+        logs.put(node, new LogTail(commit, List.of(end), marks));
         return this;
     }
 
