@@ -52,6 +52,7 @@ record RecordedScenes(Map<String, Integer> scenes, Map<String, List<String>> out
         }
     }
 
+    /** Keeps the log entries only at the scenes, because under load they would take megabytes. */
     void save(String name, Duration refresh, List<Poll> polls) throws IOException {
         Path directory = Files.createDirectories(directory(name));
         Files.writeString(directory.resolve("index.json"), GSON.toJson(this) + "\n");
@@ -59,9 +60,25 @@ record RecordedScenes(Map<String, Integer> scenes, Map<String, List<String>> out
         try (OutputStream out = new GZIPOutputStream(
                 Files.newOutputStream(directory.resolve("recording.jsonl.gz")))) {
             out.write((RecordingWriter.header(refresh) + "\n").getBytes(StandardCharsets.UTF_8));
-            for (Poll poll : polls) {
+            for (int i = 0; i < polls.size(); i++) {
+                Poll poll = scenes.containsValue(i + 1) ? polls.get(i) : withoutLogs(polls.get(i));
                 out.write((codec.write(poll) + "\n").getBytes(StandardCharsets.UTF_8));
             }
         }
+    }
+
+    private static Poll withoutLogs(Poll p) {
+        return new Poll(
+                p.timeMs(),
+                p.sightings(),
+                p.cluster(),
+                p.events(),
+                Map.of(),
+                null,
+                p.readUs(),
+                p.readError(),
+                p.locks(),
+                p.activity(),
+                p.lateMs());
     }
 }

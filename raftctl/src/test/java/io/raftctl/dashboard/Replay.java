@@ -32,11 +32,15 @@ final class Replay {
     private int played;
 
     Replay(String name) throws IOException {
+        this(name, true);
+    }
+
+    Replay(String name, boolean color) throws IOException {
         this.name = name;
         index = RecordedScenes.load(name);
         polls = RecordedScenes.polls(name);
         dashboard = new Dashboard(
-                new DashboardOptions(false, false, true, null, 1000, null), actions, keys);
+                new DashboardOptions(false, false, color, null, 1000, null), actions, keys);
     }
 
     Replay until(String scene) {

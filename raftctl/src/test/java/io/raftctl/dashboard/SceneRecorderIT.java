@@ -178,27 +178,7 @@ class SceneRecorderIT {
         });
     }
 
-    /** Keeps the log entries only at the scenes, because under load they would take megabytes. */
     private void save(String name) throws Throwable {
-        for (int i = 0; i < polls.size(); i++) {
-            Poll p = polls.get(i);
-            if (!index.scenes().containsValue(i + 1)) {
-                polls.set(
-                        i,
-                        new Poll(
-                                p.timeMs(),
-                                p.sightings(),
-                                p.cluster(),
-                                p.events(),
-                                Map.of(),
-                                null,
-                                p.readUs(),
-                                p.readError(),
-                                p.locks(),
-                                p.activity(),
-                                p.lateMs()));
-            }
-        }
         index.save(name, REFRESH, polls);
         System.setProperty("update", "true");
         try {
