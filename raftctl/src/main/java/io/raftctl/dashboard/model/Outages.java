@@ -83,13 +83,13 @@ public record Outages(
         for (NodeEvent event : events.stream()
                 .sorted(Comparator.comparingLong(NodeEvent::timeMs))
                 .toList()) {
-            boolean namesLeader = event.text("leader") != null;
+            boolean namesLeader = event.leader() != null;
             if (event.is(EventType.LEADER_CHANGED) && namesLeader) {
                 endMs = null;
             } else if (event.is(EventType.STEPPED_DOWN)) {
                 endMs = event.timeMs();
             } else if (event.is(EventType.ELECTION_TIMEOUT) && namesLeader && endMs == null) {
-                endMs = event.timeMs() - Objects.requireNonNullElse(event.number("silentMs"), 0L);
+                endMs = event.timeMs() - Objects.requireNonNullElse(event.silentMs(), 0L);
             }
         }
         return endMs == null || ledMs != null && ledMs > endMs ? ledMs : endMs;

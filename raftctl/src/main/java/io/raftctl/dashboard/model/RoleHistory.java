@@ -65,15 +65,15 @@ public final class RoleHistory {
             if (e.node().equals(name)) {
                 firstMs = firstMs == null ? timeMs : firstMs;
                 readOwn(e, timeMs, firstMs);
-            } else if (e.flag("gone")
-                    && e.says("leader", name)
+            } else if (e.isLeaderGone()
+                    && name.equals(e.leader())
                     && !e.is(EventType.LEADER_ELECTED)
                     && !e.is(EventType.ELECTION_LEARNED)) {
-                long silentMs = Objects.requireNonNullElse(e.number("silentMs"), 0L);
+                long silentMs = Objects.requireNonNullElse(e.silentMs(), 0L);
                 signs.add(new Sign(timeMs - silentMs, Role.DOWN, true));
             } else if (listedMs == null
                     && e.is(EventType.CONFIG_CHANGED)
-                    && e.texts("voters").contains(name)) {
+                    && e.voters().contains(name)) {
                 listedMs = timeMs;
             }
         }
@@ -100,9 +100,9 @@ public final class RoleHistory {
             case STOPPING, REMOVED -> add(timeMs, Role.DOWN);
             case ROLE_CHANGED -> {
                 if (signs.stream().allMatch(Sign::deposes)) {
-                    add(firstMs, Role.named(e.text("from")));
+                    add(firstMs, Role.named(e.from()));
                 }
-                add(timeMs, Role.named(e.text("to")));
+                add(timeMs, Role.named(e.to()));
             }
             default -> {}
         }

@@ -5,7 +5,6 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Text;
-
 import java.util.List;
 
 /** A row of the dashboard's Events view. */
@@ -28,7 +27,7 @@ record EventLine(FoldedEvent folded) implements ViewItem {
                     REMOVED -> CellStyle.WARNING;
             case LEADER_ELECTED -> CellStyle.LEADER;
             case QUORUM_REGAINED, STORAGE_RECOVERED -> CellStyle.GOOD;
-            case QUORUM_CHANGED -> event().flag("commits") ? CellStyle.PLAIN : CellStyle.BAD;
+            case QUORUM_CHANGED -> event().commits() ? CellStyle.PLAIN : CellStyle.BAD;
             default -> CellStyle.PLAIN;
         };
     }

@@ -11,7 +11,6 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.Outage;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -102,9 +101,9 @@ final class RecentEvents {
     /** Of the slow writes of one term, only those with the latest cause get a row. */
     private static List<Row> others(DashboardState state) {
         List<NodeEvent> events = state.events().stream()
-                .filter(event -> !STEPS.contains(event.kind()) || event.number("blockedMs") != null)
+                .filter(event -> !STEPS.contains(event.kind()) || event.blockedMs() != null)
                 // The nodes audit the dashboard's own reads of their logs.
-                .filter(event -> !event.says("action", "log read"))
+                .filter(event -> !"log read".equals(event.action()))
                 .toList();
         Map<String, Row> rows = new LinkedHashMap<>();
         for (FoldedEvent folded : FoldedEvent.of(events)) {
@@ -126,8 +125,8 @@ final class RecentEvents {
     private static List<Row> configurationChanges(DashboardState state) {
         Map<Long, NodeEvent> byIndex = new TreeMap<>();
         for (NodeEvent event : state.events()) {
-            Long index = event.number("index");
-            if (event.is(EventType.CONFIG_CHANGED) && !event.flag("joint") && index != null) {
+            Long index = event.index();
+            if (event.is(EventType.CONFIG_CHANGED) && !event.isJoint() && index != null) {
                 byIndex.merge(index, event, (a, b) -> a.timeMs() <= b.timeMs() ? a : b);
             }
         }

@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -65,13 +64,13 @@ public record Campaign(
             if (!e.node().equals(candidate) || e.term() != term) {
                 continue;
             }
-            String voter = e.text("voter");
+            String voter = e.voter();
             if (e.is(asked)) {
-                attempt = Objects.requireNonNullElse(e.number("times"), 1L);
+                attempt = e.times();
                 earlier = attempt == 1 ? new HashMap<>() : latest;
                 latest = new HashMap<>();
-            } else if (e.is(answered) && e.says("candidate", candidate) && voter != null) {
-                latest.put(voter, new Ballot(voter, e.flag("granted"), e.text("reason")));
+            } else if (e.is(answered) && candidate.equals(e.candidate()) && voter != null) {
+                latest.put(voter, new Ballot(voter, e.isGranted(), e.reason()));
             }
         }
         earlier.putAll(latest);

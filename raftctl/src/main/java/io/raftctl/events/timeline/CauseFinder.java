@@ -50,7 +50,7 @@ final class CauseFinder {
             boolean gone) {
         static LeaderContact of(NodeEvent e) {
             return new LeaderContact(
-                    e.node(), e.seq(), e.text("leader"), e.number("silentMs"), e.flag("gone"));
+                    e.node(), e.seq(), e.leader(), e.silentMs(), e.isLeaderGone());
         }
     }
 
@@ -94,7 +94,7 @@ final class CauseFinder {
             return e.timeMs() <= campaignStartMs;
         }
         List<NodeEvent> granted =
-                term.votes(winner).stream().filter(vote -> vote.flag("granted")).toList();
+                term.votes(winner).stream().filter(vote -> vote.isGranted()).toList();
         return !granted.isEmpty()
                 && granted.stream()
                         .allMatch(vote -> vote.node().equals(e.node())
@@ -108,7 +108,7 @@ final class CauseFinder {
             return campaign.timeMs();
         }
         Long electedMs = result == null ? null : result.number("electedMs");
-        Long electionMs = result == null ? null : result.number("electionMs");
+        Long electionMs = result == null ? null : result.electionMs();
         return electedMs == null || electionMs == null ? null : (Long) (electedMs - electionMs);
     }
 
@@ -134,18 +134,18 @@ final class CauseFinder {
 
     private @Nullable ElectionCause transfer() {
         NodeEvent resigned = former(EventType.STEPPED_DOWN);
-        boolean removed = resigned != null && resigned.says("reason", "removed");
+        boolean removed = resigned != null && "removed".equals(resigned.reason());
         NodeEvent handover = former(EventType.TRANSFER_STARTED);
         boolean toWinner = handover != null
-                && handover.says("target", winner)
+                && winner.equals(handover.target())
                 && former(EventType.TRANSFER_FAILED) == null;
-        boolean asked = campaign != null && campaign.flag("transfer")
-                || result != null && result.flag("transfer")
+        boolean asked = campaign != null && campaign.isTransfer()
+                || result != null && result.isTransfer()
                 || !term.all(e -> e.is(EventType.VOTE)
-                                && e.says("candidate", winner)
-                                && e.flag("transfer"))
+                                && winner.equals(e.candidate())
+                                && e.isTransfer())
                         .isEmpty();
-        boolean reported = campaign != null || result != null && result.number("silentMs") != null;
+        boolean reported = campaign != null || result != null && result.silentMs() != null;
         if (!asked && (reported || !toWinner)) {
             return removed
                     ? new ElectionCause(Cause.LEADER_REMOVED, former + " left the voters")
@@ -178,7 +178,7 @@ final class CauseFinder {
 
     private ElectionCause quorumLost() {
         List<String> silent = before == null ? List.of() : before.silentVoters();
-        List<String> votes = result == null ? List.of() : result.texts("votes");
+        List<String> votes = result == null ? List.of() : result.votes();
         List<String> back = silent.stream().filter(votes::contains).sorted().toList();
         // The silent nodes are the voters that had stopped answering the former leader. Say that
         // they "came back" only if the former leader also voted for the winner. Otherwise they may
@@ -194,7 +194,7 @@ final class CauseFinder {
 
     private @Nullable ElectionCause formerLeaderStopped() {
         NodeEvent resigned = former(EventType.STEPPED_DOWN);
-        if (resigned != null && resigned.says("reason", "quorum_lost") && precedes(resigned)) {
+        if (resigned != null && "quorum_lost".equals(resigned.reason()) && precedes(resigned)) {
             return quorumLost();
         }
         boolean earlier = precedes(former(EventType.STARTED));
@@ -226,16 +226,16 @@ final class CauseFinder {
     }
 
     private @Nullable LeaderContact winnerContact() {
-        if (campaign != null && campaign.number("silentMs") != null) {
+        if (campaign != null && campaign.silentMs() != null) {
             return LeaderContact.of(campaign);
         }
-        if (result != null && result.number("silentMs") != null) {
+        if (result != null && result.silentMs() != null) {
             return new LeaderContact(
                     winner,
                     Long.MAX_VALUE,
-                    result.text("heard"),
-                    result.number("silentMs"),
-                    result.flag("gone"));
+                    result.heard(),
+                    result.silentMs(),
+                    result.isLeaderGone());
         }
         long from = before == null ? 0 : before.number;
         NodeEvent last = null;
@@ -267,19 +267,19 @@ final class CauseFinder {
                                     + Phrases.duration(winnerContact.silentMs) + again);
         }
         for (NodeEvent vote : term.votes(winner)) {
-            String heard = vote.text("leader");
-            Long ms = vote.number("silentMs");
-            if (vote.flag("granted") && heard != null && vote.flag("gone")) {
+            String heard = vote.leader();
+            Long ms = vote.silentMs();
+            if (vote.isGranted() && heard != null && vote.isLeaderGone()) {
                 return new ElectionCause(
                         Cause.LEADER_GONE,
                         heard + STOPPED_ANSWERING,
-                        "after " + vote.text("voter") + " saw that " + heard + " was down");
+                        "after " + vote.voter() + " saw that " + heard + " was down");
             }
-            if (vote.flag("granted") && heard != null && ms != null) {
+            if (vote.isGranted() && heard != null && ms != null) {
                 return new ElectionCause(
                         Cause.LEADER_SILENT,
                         heard + STOPPED_ANSWERING,
-                        "after " + vote.text("voter") + " heard nothing from " + heard + " for "
+                        "after " + vote.voter() + " heard nothing from " + heard + " for "
                                 + Phrases.duration(ms));
             }
         }
@@ -298,13 +298,13 @@ final class CauseFinder {
     private @Nullable ElectionCause metNewerTerm() {
         NodeEvent resigned = former(EventType.STEPPED_DOWN);
         if (resigned == null
-                || !resigned.says("reason", "newer_term")
-                || resigned.says("to", winner)
+                || !"newer_term".equals(resigned.reason())
+                || winner.equals(resigned.to())
                 || !precedes(resigned)) {
             return null;
         }
         return new ElectionCause(
-                Cause.NEWER_TERM, former + " saw a newer term on " + resigned.text("to"));
+                Cause.NEWER_TERM, former + " saw a newer term on " + resigned.to());
     }
 
     /**
@@ -315,7 +315,7 @@ final class CauseFinder {
     private @Nullable ElectionCause fromFormerLeaderAlone() {
         NodeEvent met = term.last(e -> e.is(EventType.LEADER_CHANGED)
                 && e.node().equals(former)
-                && e.says("leader", winner));
+                && winner.equals(e.leader()));
         if (met == null) {
             return null;
         }
@@ -327,7 +327,7 @@ final class CauseFinder {
         }
         NodeEvent resigned = former(EventType.STEPPED_DOWN);
         String lost = former + " lost its quorum or was frozen";
-        return resigned != null && resigned.says("reason", "quorum_lost")
+        return resigned != null && "quorum_lost".equals(resigned.reason())
                 ? new ElectionCause(Cause.UNKNOWN, lost, about + lost)
                 : null;
     }
@@ -350,7 +350,7 @@ final class CauseFinder {
             return noLeaderKnown(winnerContact);
         }
         for (NodeEvent vote : term.votes(winner)) {
-            if (vote.flag("granted") && vote.number("silentMs") != null) {
+            if (vote.isGranted() && vote.silentMs() != null) {
                 return noLeaderKnown(LeaderContact.of(vote));
             }
         }

@@ -127,9 +127,9 @@ public final class ElectionHistory {
             @Nullable Long leaderlessMs) {
         NodeEvent leadership = Objects.requireNonNull(term.leadership());
         boolean won = leadership.equals(term.result());
-        List<String> votes = won ? leadership.texts("votes") : votes(term, leader);
+        List<String> votes = won ? leadership.votes() : votes(term, leader);
         List<Refusal> refusals = refusals(term, leader);
-        Long electionMs = leadership.number("electionMs");
+        Long electionMs = leadership.electionMs();
         ElectionSentence sentence = new ElectionSentence(term, leader)
                 .won(electionMs)
                 .votes(votes, won)
@@ -159,8 +159,8 @@ public final class ElectionHistory {
     private static List<String> votes(TermEvents term, String leader) {
         Set<String> voters = new TreeSet<>();
         for (NodeEvent vote : term.votes(leader)) {
-            String voter = vote.text("voter");
-            if (vote.flag("granted") && voter != null) {
+            String voter = vote.voter();
+            if (vote.isGranted() && voter != null) {
                 voters.add(voter);
             }
         }
@@ -182,8 +182,8 @@ public final class ElectionHistory {
     private static List<Refusal> refusals(TermEvents term, String leader) {
         Map<String, NodeEvent> last = new LinkedHashMap<>();
         for (EventType type : List.of(EventType.PREVOTE, EventType.VOTE)) {
-            for (NodeEvent e : term.all(e -> e.is(type) && e.says("candidate", leader))) {
-                String voter = e.text("voter");
+            for (NodeEvent e : term.all(e -> e.is(type) && leader.equals(e.candidate()))) {
+                String voter = e.voter();
                 if (voter != null) {
                     last.put(voter, e);
                 }
@@ -191,14 +191,14 @@ public final class ElectionHistory {
         }
         List<Refusal> refusals = new ArrayList<>();
         last.forEach((voter, e) -> {
-            String reason = e.text("reason");
+            String reason = e.reason();
             boolean late = e.is(EventType.PREVOTE) && "stale_term".equals(reason);
-            if (!e.flag("granted") && reason != null && !late) {
+            if (!e.isGranted() && reason != null && !late) {
                 refusals.add(new Refusal(voter, reason));
             }
         });
         NodeEvent result = term.result();
-        for (String refusal : result == null ? List.<String>of() : result.texts("refusals")) {
+        for (String refusal : result == null ? List.<String>of() : result.refusals()) {
             String[] parts = refusal.split(" ", 2);
             if (parts.length == 2 && !last.containsKey(parts[0])) {
                 refusals.add(new Refusal(parts[0], parts[1]));

@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +48,10 @@ public final class ElectionNarrator {
     }
 
     private void remember(NodeEvent e) {
-        Long index = e.number("index");
+        Long index = e.index();
         if (e.is(EventType.CONFIG_CHANGED) && index != null && index > configurationIndex) {
             configurationIndex = index;
-            voters = e.texts("voters");
+            voters = e.voters();
         }
         if (e.explainsElections()) {
             recent.add(e);
@@ -74,8 +73,8 @@ public final class ElectionNarrator {
     }
 
     private static @Nullable Passage hindrance(NodeEvent timeout) {
-        String why = timeout.text("hindrance");
-        boolean first = Objects.requireNonNullElse(timeout.number("times"), 1L) == 1;
+        String why = timeout.hindrance();
+        boolean first = timeout.times() == 1;
         return why == null || !first
                 ? null
                 : new Passage(

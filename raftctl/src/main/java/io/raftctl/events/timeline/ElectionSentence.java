@@ -76,10 +76,10 @@ final class ElectionSentence {
 
     private String chosenBy(String voter) {
         NodeEvent vote = term.first(e -> e.is(EventType.VOTE)
-                && e.says("voter", voter)
-                && e.flag("granted")
-                && !e.says("candidate", leader));
-        String chosen = vote == null ? null : vote.text("candidate");
+                && voter.equals(e.voter())
+                && e.isGranted()
+                && !leader.equals(e.candidate()));
+        String chosen = vote == null ? null : vote.candidate();
         if (chosen == null && term.candidates().contains(voter)) {
             return "itself";
         }
@@ -88,9 +88,9 @@ final class ElectionSentence {
 
     private String heardBy(String voter) {
         NodeEvent vote = term.last(e -> e.node().equals(voter)
-                && e.says("candidate", leader)
-                && e.says("reason", "leader_alive"));
-        String heard = vote == null ? null : vote.text("leader");
+                && leader.equals(e.candidate())
+                && "leader_alive".equals(e.reason()));
+        String heard = vote == null ? null : vote.leader();
         return heard == null ? "a leader" : heard;
     }
 

@@ -1,11 +1,9 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * One action of a node that contributed to a change of leader, such as a timeout or a vote. The
@@ -32,7 +30,7 @@ public record ElectionStep(long timeMs, String node, String text) {
         for (NodeEvent e : related) {
             ElectionStep step = witnessed && e.is(EventType.ELECTION_LEARNED) ? null : step(e);
             if (step != null) {
-                String key = step.node + " " + e.type() + " " + e.text("candidate");
+                String key = step.node + " " + e.type() + " " + e.candidate();
                 if (e.term() < change.term()) {
                     // Only the last timeout or transfer of the old term led to this election.
                     steps.remove(key);
@@ -54,15 +52,15 @@ public record ElectionStep(long timeMs, String node, String text) {
             default -> false;
         };
         return switch (e.kind()) {
-            case TRANSFER_STARTED -> previous && requested && e.says("target", change.leader());
+            case TRANSFER_STARTED -> previous && requested && change.leader().equals(e.target());
             case ELECTION_TIMEOUT -> previous && !requested && e.node().equals(change.leader());
             case STEPPED_DOWN ->
-                previous && !e.says("reason", "handed_over") && e.timeMs() <= change.timeMs();
+                previous && !"handed_over".equals(e.reason()) && e.timeMs() <= change.timeMs();
             case VOTE_REQUESTED, VOTE, LEADER_ELECTED, ELECTION_LEARNED ->
                 e.term() == change.term();
             case LEADER_CHANGED ->
                 e.term() == change.term()
-                        && e.says("leader", change.leader())
+                        && change.leader().equals(e.leader())
                         && !e.node().equals(change.leader());
             default -> false;
         };
@@ -80,13 +78,13 @@ public record ElectionStep(long timeMs, String node, String text) {
             case STEPPED_DOWN -> "steps down: it " + EventText.of(e);
             case VOTE_REQUESTED -> "asks for votes; its " + EventText.of(e);
             case VOTE ->
-                (e.flag("granted") ? "votes for " : "refuses to vote for ")
+                (e.isGranted() ? "votes for " : "refuses to vote for ")
                         + EventText.field(e, "candidate");
             case LEADER_ELECTED, ELECTION_LEARNED -> "wins" + EventText.withVotes(e);
-            case LEADER_CHANGED -> "follows " + e.text("leader");
+            case LEADER_CHANGED -> "follows " + e.leader();
             default -> "loses its quorum: " + EventText.of(e);
         };
         return new ElectionStep(
-                Objects.requireNonNullElse(e.number("electedMs"), e.timeMs()), node, text);
+                e.happenedMs(), node, text);
     }
 }

@@ -106,7 +106,7 @@ public final class EventOrder {
                 List<@Nullable Object> wanted = causeKey(s.event);
                 List<Vertex> matches = causes.getOrDefault(wanted, List.of());
                 if (!wanted.isEmpty() && !matches.isEmpty()) {
-                    int number = s.event.node().equals(s.event.text("candidate"))
+                    int number = s.event.node().equals(s.event.candidate())
                             ? heard.merge(wanted, 1, Integer::sum)
                             : 1;
                     link(matches.get(Math.min(number, matches.size()) - 1), s);
@@ -130,11 +130,11 @@ public final class EventOrder {
         return switch (e.kind()) {
             case PREVOTE_REQUESTED, VOTE_REQUESTED -> key(e.kind(), e.node());
             case PREVOTE, VOTE -> {
-                boolean cast = e.node().equals(e.text("voter"));
-                yield cast ? key(e.kind(), e.text("candidate"), e.node()) : List.of();
+                boolean cast = e.node().equals(e.voter());
+                yield cast ? key(e.kind(), e.candidate(), e.node()) : List.of();
             }
             case LEADER_ELECTED -> key(e.kind(), e.node());
-            case SNAPSHOT_INSTALLED -> key(e.kind(), e.node(), e.number("index"));
+            case SNAPSHOT_INSTALLED -> key(e.kind(), e.node(), e.index());
             default -> List.of();
         };
     }
@@ -146,19 +146,19 @@ public final class EventOrder {
     private static List<@Nullable Object> causeKey(NodeEvent e) {
         return switch (e.kind()) {
             case PREVOTE, VOTE -> {
-                boolean cast = e.node().equals(e.text("voter"));
+                boolean cast = e.node().equals(e.voter());
                 yield cast
                         ? key(
                                 e.is(EventType.VOTE)
                                         ? EventType.VOTE_REQUESTED
                                         : EventType.PREVOTE_REQUESTED,
-                                e.text("candidate"))
-                        : key(e.kind(), e.node(), e.text("voter"));
+                                e.candidate())
+                        : key(e.kind(), e.node(), e.voter());
             }
             case LEADER_CHANGED, ELECTION_LEARNED ->
-                key(EventType.LEADER_ELECTED, e.text("leader"));
+                key(EventType.LEADER_ELECTED, e.leader());
             case SNAPSHOT_SENT ->
-                key(EventType.SNAPSHOT_INSTALLED, e.text("to"), e.number("index"));
+                key(EventType.SNAPSHOT_INSTALLED, e.to(), e.index());
             default -> List.of();
         };
     }

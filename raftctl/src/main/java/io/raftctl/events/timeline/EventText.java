@@ -32,9 +32,9 @@ public final class EventText {
                     case LEADER_ELECTED -> elected(e);
                     case ELECTION_LEARNED -> field(e, "leader") + " won " + elected(e);
                     case LEADER_CHANGED ->
-                        e.text("leader") == null ? "no leader" : e.text("leader") + " leads";
+                        e.leader() == null ? "no leader" : e.leader() + " leads";
                     case STEPPED_DOWN -> stepDownReason(e);
-                    case QUORUM_LOST -> silent(e.texts("silent"), "is", "are");
+                    case QUORUM_LOST -> silent(e.silent(), "is", "are");
                     case QUORUM_REGAINED -> duration("after ", e, "lostMs");
                     case QUORUM_CHANGED -> quorum(e);
                     case PAUSED -> duration("for ", e, "pausedMs");
@@ -43,9 +43,7 @@ public final class EventText {
                                 + Phrases.duration(Math.abs(e.numberOr("byMs", 0)));
                     case TRANSFER_STARTED ->
                         "to " + field(e, "target")
-                                + (e.flag("diskStalled") ? " (disk stalled)" : "")
-                                + (e.flag("diskFull") ? " (disk full)" : "")
-                                + (e.flag("priority") ? " (priority)" : "");
+                                + transferMotive(e);
                     case TRANSFER_FAILED -> field(e, "target") + " did not take over";
                     case CONFIG_CHANGED -> configuration(e);
                     case STARTED ->
@@ -58,7 +56,7 @@ public final class EventText {
                     case REMOVED -> "no longer a member";
                     case ACCESS -> access(e);
                     case AUTOPILOT ->
-                        AutopilotAction.of(e.text("action")).done(field(e, "member"))
+                        AutopilotAction.of(e.action()).done(field(e, "member"))
                                 + optional(": ", e, "reason");
                     case SLOW_WRITE -> SlowWriteText.of(e);
                     case FAULT_INJECTED ->
@@ -81,16 +79,16 @@ public final class EventText {
                 "log ends at index " + field(e, "lastIndex") + ", not " + field(e, "acknowledged");
             case DIVERGED ->
                 "from " + field(e, "other")
-                        + (Objects.equals(e.number("index"), 0L)
+                        + (Objects.equals(e.index(), 0L)
                                 ? ": two leaders in term " + e.term()
                                 : " at index " + field(e, "index"));
-            case STORAGE_FAULT -> field(e, e.text("message") == null ? "kind" : "message");
+            case STORAGE_FAULT -> field(e, e.message() == null ? "kind" : "message");
             case STORAGE_RECOVERED ->
-                e.says("kind", "stalled")
+                "stalled".equals(e.storageFault())
                         ? "the disk answers again"
-                        : e.says("kind", "snapshot")
+                        : "snapshot".equals(e.storageFault())
                                 ? "snapshots succeed again"
-                                : e.says("kind", "files_lost")
+                                : "files_lost".equals(e.storageFault())
                                         ? "the data directory is complete again"
                                         : "the disk has space again";
             case RESTORED ->
@@ -110,7 +108,7 @@ public final class EventText {
         return switch (e.kind()) {
             case LEADER_ELECTED -> "won term " + e.term() + withVotes(e);
             case STEPPED_DOWN ->
-                e.says("reason", "handed_over")
+                "handed_over".equals(e.reason())
                         ? stepDownReason(e)
                         : "stepped down: it " + stepDownReason(e);
             case ELECTION_TIMEOUT -> "timed out: " + of(e);
@@ -119,7 +117,7 @@ public final class EventText {
             case PREVOTE, VOTE -> voteSentence(e) + times(e);
             case ROLE_CHANGED -> "became " + of(e);
             case LEADER_CHANGED ->
-                e.text("leader") == null ? "has no leader" : "knows that " + of(e);
+                e.leader() == null ? "has no leader" : "knows that " + of(e);
             case ELECTION_LEARNED -> "learned that " + of(e);
             case QUORUM_LOST -> "lost its quorum: " + of(e);
             case QUORUM_CHANGED -> of(e);
@@ -140,7 +138,7 @@ public final class EventText {
             case DIVERGED -> "diverged " + of(e);
             case STORAGE_FAULT -> "reported a disk problem: " + of(e);
             case STORAGE_RECOVERED ->
-                e.says("kind", "no_space") ? "has disk space again" : "reported that " + of(e);
+                "no_space".equals(e.storageFault()) ? "has disk space again" : "reported that " + of(e);
             case RESTORED -> "restored " + of(e);
             case AUTOPILOT -> of(e);
             case FAULT_INJECTED -> e.says("faults", "none") ? of(e) : "fault injected: " + of(e);
@@ -160,13 +158,13 @@ public final class EventText {
         if (before == null) {
             return "changed the configuration: " + configuration(e);
         }
-        List<String> left = Stream.of("voters", "leaving", "learners")
-                .flatMap(role -> before.texts(role).stream())
+        List<String> left = Stream.of(before.voters(), before.leaving(), before.learners())
+.flatMap(List::stream)
                 .filter(id -> !voters.contains(id)
                         && !learners.contains(id)
-                        && !e.texts("leaving").contains(id))
+                        && !e.leaving().contains(id))
                 .toList();
-        if (before.flag("joint") || !voters.equals(sorted(before, "voters"))) {
+        if (before.isJoint() || !voters.equals(sorted(before, "voters"))) {
             return "changed the voters to " + Phrases.and(voters)
                     + (left.isEmpty()
                             ? ""
@@ -174,7 +172,7 @@ public final class EventText {
                                     + (left.size() == 1 ? " has left" : " have left"));
         }
         List<String> added = learners.stream()
-                .filter(id -> !before.texts("learners").contains(id))
+                .filter(id -> !before.learners().contains(id))
                 .toList();
         if (!added.isEmpty()) {
             return "added " + Phrases.and(added) + " as a learner";
@@ -196,11 +194,18 @@ public final class EventText {
         };
     }
 
+    /** Returns a remark on why a leader handed over by itself, or an empty string. */
+    static String transferMotive(NodeEvent e) {
+        return (e.flag("diskStalled") ? " (disk stalled)" : "")
+                + (e.flag("diskFull") ? " (disk full)" : "")
+                + (e.flag("priority") ? " (priority)" : "");
+    }
+
     private static String quorum(NodeEvent e) {
-        return (e.flag("commits")
+        return (e.commits()
                         ? "can commit" + duration(" again after ", e, "blockedMs")
                         : "cannot commit")
-                + Stalls.faults(e).stream()
+                + e.voterFaults().stream()
                         .map(factor -> "; " + factor.fault())
                         .collect(Collectors.joining());
     }
@@ -215,15 +220,15 @@ public final class EventText {
     }
 
     private static String silence(NodeEvent e) {
-        String leader = e.text("leader");
-        return (leader == null ? "no leader" : leader + (e.flag("gone") ? " down" : " silent"))
+        String leader = e.leader();
+        return (leader == null ? "no leader" : leader + (e.isLeaderGone() ? " down" : " silent"))
                 + duration(" for ", e, "silentMs");
     }
 
     /** Describes a vote. Both the voter and the candidate record each vote in their journals. */
     private static String vote(NodeEvent e) {
-        boolean received = e.says("candidate", e.node());
-        if (e.flag("granted")) {
+        boolean received = e.node().equals(e.candidate());
+        if (e.isGranted()) {
             return received ? "from " + field(e, "voter") : "for " + field(e, "candidate");
         }
         return (received ? field(e, "voter") + " refused" : "not for " + field(e, "candidate"))
@@ -233,12 +238,12 @@ public final class EventText {
     private static String voteSentence(NodeEvent e) {
         String vote = e.is(EventType.PREVOTE) ? "pre-vote" : "vote";
         String reason = ": " + refusal(field(e, "reason"));
-        if (e.says("candidate", e.node())) {
+        if (e.node().equals(e.candidate())) {
             String whose = "the " + vote + " of " + field(e, "voter");
-            return e.flag("granted") ? "got " + whose : "was refused " + whose + reason;
+            return e.isGranted() ? "got " + whose : "was refused " + whose + reason;
         }
         String gift = field(e, "candidate") + " its " + vote;
-        return e.flag("granted") ? "gave " + gift : "refused " + gift + reason;
+        return e.isGranted() ? "gave " + gift : "refused " + gift + reason;
     }
 
     private static String elected(NodeEvent e) {
@@ -272,16 +277,16 @@ public final class EventText {
     }
 
     private static String configuration(NodeEvent e) {
-        int leaving = e.texts("leaving").size();
+        int leaving = e.leaving().size();
         return "voters " + field(e, "voters")
                 + (leaving == 0
                         ? ""
                         : ", " + field(e, "leaving") + (leaving == 1 ? " leaves" : " leave"))
                 + optional(
-                        e.texts("learners").size() == 1 ? ", learner " : ", learners ",
+                        e.learners().size() == 1 ? ", learner " : ", learners ",
                         e,
                         "learners")
-                + (e.flag("joint") ? " (joint)" : "") + duration("; read lease ", e, "leaseMs");
+                + (e.isJoint() ? " (joint)" : "") + duration("; read lease ", e, "leaseMs");
     }
 
     static String withVotes(NodeEvent e) {
@@ -311,8 +316,7 @@ public final class EventText {
     }
 
     private static String times(NodeEvent e) {
-        Long times = e.number("times");
-        return times == null || times < 2 ? "" : " (" + times + " times)";
+        return e.times() < 2 ? "" : " (" + e.times() + " times)";
     }
 
     private static String duration(String prefix, NodeEvent e, String name) {

@@ -2,7 +2,6 @@ package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -90,7 +89,7 @@ public record FoldedEvent(List<NodeEvent> events) {
             return slowWrites();
         }
         // A node counts timeouts and pre-votes itself, because it records only some of them.
-        boolean counted = Objects.requireNonNullElse(last().number("times"), 1L) > 1;
+        boolean counted = last().times() > 1;
         return events.size() == 1 || counted
                 ? single
                 : single + " (" + events.size() + " times" + span() + ")";
@@ -99,7 +98,7 @@ public record FoldedEvent(List<NodeEvent> events) {
     private String slowWrites() {
         long writes = events.stream().mapToLong(SlowWriteText::count).sum();
         long worstUs = events.stream()
-                .mapToLong(e -> Objects.requireNonNullElse(e.number("totalUs"), 0L))
+                .mapToLong(e -> Objects.requireNonNullElse(e.totalUs(), 0L))
                 .max()
                 .orElseThrow();
         return (writes == 1 ? "a slow write, " : writes + " slow writes" + span() + ", at most ")

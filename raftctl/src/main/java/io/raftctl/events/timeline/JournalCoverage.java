@@ -1,7 +1,6 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -102,8 +101,8 @@ final class JournalCoverage {
         Map.Entry<Long, NodeEvent> changed = configurations.floorEntry(number);
         Set<String> voters = new TreeSet<>();
         if (changed != null) {
-            voters.addAll(changed.getValue().texts("voters"));
-            voters.addAll(changed.getValue().texts("leaving"));
+            voters.addAll(changed.getValue().voters());
+            voters.addAll(changed.getValue().leaving());
         }
         return voters;
     }

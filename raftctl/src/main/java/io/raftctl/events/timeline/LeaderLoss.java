@@ -75,16 +75,16 @@ final class LeaderLoss {
             pauses.put(e.node(), e);
         }
         if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
-            removed = !e.flag("joint") && !e.texts("voters").contains(former.leader());
+            removed = !e.isJoint() && !e.voters().contains(former.leader());
         }
-        if (!e.says("leader", former.leader()) || !voters.contains(e.node())) {
+        if (!former.leader().equals(e.leader()) || !voters.contains(e.node())) {
             return;
         }
-        Long silentMs = e.number("silentMs");
+        Long silentMs = e.silentMs();
         boolean misses =
                 e.is(EventType.ELECTION_TIMEOUT) && (next == null || e.term() < next.term())
                         || e.term() > former.term()
-                                && (e.is(EventType.VOTE_REQUESTED) || e.flag("granted"));
+                                && (e.is(EventType.VOTE_REQUESTED) || e.isGranted());
         if (e.is(EventType.LEADER_CHANGED) && e.term() == former.term()) {
             contacts.remove(e.node());
         } else if (misses
@@ -92,7 +92,7 @@ final class LeaderLoss {
                 && e.timeMs() - silentMs
                         >= former.timeMs() - testimony.ahead(former.leader()) - WAKING_MS) {
             contacts.put(e.node(), e.timeMs() - silentMs);
-            goneMs = e.flag("gone") ? (Long) (e.timeMs() - silentMs) : goneMs;
+            goneMs = e.isLeaderGone() ? (Long) (e.timeMs() - silentMs) : goneMs;
         }
     }
 
@@ -140,7 +140,7 @@ final class LeaderLoss {
         long heardMs = requireNonNull(contacts.get(voter));
         NodeEvent pause = pauses.get(voter);
         return pause != null && heardMs <= pause.timeMs() + WAKING_MS
-                ? Math.min(heardMs, pause.timeMs() - pause.numberOr("pausedMs", 0))
+                ? Math.min(heardMs, pause.timeMs() - pause.pausedMs())
                 : heardMs;
     }
 
@@ -181,7 +181,7 @@ final class LeaderLoss {
                 : Math.min(
                         timeMs(),
                         afterLastContact(quorumLost.timeMs())
-                                - reports.get(0).numberOr("electionTimeoutMs", 0));
+                                - reports.get(0).electionTimeoutMs());
     }
 
     /** Returns whether the leader's journal, or enough of the voters', shows the loss. */
@@ -222,13 +222,13 @@ final class LeaderLoss {
         long untilMs = timeMs() + 2 * WAKING_MS;
         return testimony.events().stream()
                 .anyMatch(e -> e.term() > former.term()
-                        && e.says("candidate", former.leader())
+                        && former.leader().equals(e.candidate())
                         && e.timeMs() <= untilMs);
     }
 
     /** Returns the voters whose silence made a running leader step down. */
     List<String> silent() {
-        return quorumLost == null || fate() != null ? List.of() : quorumLost.texts("silent");
+        return quorumLost == null || fate() != null ? List.of() : quorumLost.silent();
     }
 
     /** Returns the voters that were already silent while the leader still had a quorum. */
@@ -240,7 +240,7 @@ final class LeaderLoss {
         return reports.stream()
                 .filter(report -> report.timeMs() <= timeMs)
                 .reduce((first, second) -> second)
-                .map(report -> report.texts("silent"))
+                .map(report -> report.silent())
                 .orElse(List.of());
     }
 }

@@ -25,8 +25,8 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
             return null;
         }
         Long steppedDown = since(EventType.STEPPED_DOWN);
-        Long electionMs = result.number("electionMs");
-        if (cause == LeaderChange.Cause.TRANSFER || result.flag("transfer")) {
+        Long electionMs = result.electionMs();
+        if (cause == LeaderChange.Cause.TRANSFER || result.isTransfer()) {
             // In a leadership transfer, the cluster lacks a leader only during the election. A
             // longer time would be due to clock skew, so use the smaller value.
             return steppedDown == null || electionMs != null && electionMs < steppedDown
@@ -57,24 +57,24 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
     private @Nullable Long silence(NodeEvent result) {
         NodeEvent campaign = term.ofLeader(EventType.VOTE_REQUESTED);
         long votingMs = campaign == null
-                ? Objects.requireNonNullElse(result.number("electionMs"), 0L)
+                ? Objects.requireNonNullElse(result.electionMs(), 0L)
                 : Math.max(0, electedMs - campaign.timeMs());
         Stream<NodeEvent> voters = term
                 .all(e -> (e.is(EventType.VOTE) || e.is(EventType.VOTE_REQUESTED))
-                        && e.says("candidate", Objects.requireNonNull(term.leader()))
-                        && e.text("leader") != null
-                        && result.texts("votes").contains(e.node()))
+                        && Objects.requireNonNull(term.leader()).equals(e.candidate())
+                        && e.leader() != null
+                        && result.votes().contains(e.node()))
                 .stream();
-        boolean onlyResult = campaign == null && result.text("heard") != null;
+        boolean onlyResult = campaign == null && result.heard() != null;
         Long shortest = Stream.concat(voters, onlyResult ? Stream.of(result) : Stream.empty())
-                .map(e -> e.number("silentMs"))
+                .map(e -> e.silentMs())
                 .filter(Objects::nonNull)
                 .min(Long::compare)
                 .orElse(null);
         if (shortest != null) {
             return shortest + votingMs;
         }
-        return result.number("silentMs") == null ? sinceTimeout(result) : null;
+        return result.silentMs() == null ? sinceTimeout(result) : null;
     }
 
     /**
@@ -85,11 +85,11 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
         NodeEvent timeout = before == null
                 ? null
                 : before.last(
-                        e -> e.is(EventType.ELECTION_TIMEOUT) && result.says("leader", e.node()));
-        if (timeout == null || timeout.text("leader") == null) {
+                        e -> e.is(EventType.ELECTION_TIMEOUT) && e.node().equals(result.leader()));
+        if (timeout == null || timeout.leader() == null) {
             return null;
         }
-        Long silentMs = timeout.number("silentMs");
+        Long silentMs = timeout.silentMs();
         return silentMs == null
                 ? null
                 : (Long) (Math.max(0, electedMs - timeout.timeMs()) + silentMs);

@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event from a node's journal, such as a vote, a restart or a snapshot.
+ *
+ * <p>The accessor of a field that the event lacks returns null, false or an empty list. Only code
+ * that prints a field looks it up by its name.
  *
  * @param timeMs the time in ms since the epoch, from the node's own clock
  * @param seq the sequence number within the node's journal
@@ -46,7 +50,178 @@ public record NodeEvent(
                 || is(EventType.CLOCK_JUMPED);
     }
 
-    /** Returns a text field, or null if the field is absent or has another type. */
+    /** Returns this event with the time of another clock. */
+    NodeEvent at(long otherMs) {
+        return otherMs == timeMs ? this : new NodeEvent(otherMs, node, seq, type, term, fields);
+    }
+
+    /** Returns the event's time, or that of the election which the node has only learned of. */
+    long happenedMs() {
+        return numberOr("electedMs", timeMs);
+    }
+
+    /** Returns the leader. In a timeout or a vote, it is the last one that the node heard. */
+    public @Nullable String leader() {
+        return text("leader");
+    }
+
+    /** Returns the last leader that the winner of an election had heard. */
+    public @Nullable String heard() {
+        return text("heard");
+    }
+
+    /** Returns for how long the node had heard no leader. */
+    public @Nullable Long silentMs() {
+        return number("silentMs");
+    }
+
+    /** Returns whether the last leader's process was known to have exited. */
+    public boolean isLeaderGone() {
+        return flag("gone");
+    }
+
+    public @Nullable String hindrance() {
+        return text("hindrance");
+    }
+
+    public @Nullable String candidate() {
+        return text("candidate");
+    }
+
+    public @Nullable String voter() {
+        return text("voter");
+    }
+
+    public boolean isGranted() {
+        return flag("granted");
+    }
+
+    public @Nullable String reason() {
+        return text("reason");
+    }
+
+    public boolean isTransfer() {
+        return flag("transfer");
+    }
+
+    public @Nullable String target() {
+        return text("target");
+    }
+
+    public List<String> votes() {
+        return texts("votes");
+    }
+
+    /** Returns a node id and a reason for each refusal, such as {@code n4 log_behind}. */
+    public List<String> refusals() {
+        return texts("refusals");
+    }
+
+    public @Nullable Long electionMs() {
+        return number("electionMs");
+    }
+
+    public @Nullable String from() {
+        return text("from");
+    }
+
+    /** Returns the new role, the successor of a leader, or the receiver of a snapshot. */
+    public @Nullable String to() {
+        return text("to");
+    }
+
+    public List<String> silent() {
+        return texts("silent");
+    }
+
+    public boolean commits() {
+        return flag("commits");
+    }
+
+    public @Nullable Long blockedMs() {
+        return number("blockedMs");
+    }
+
+    public @Nullable Long index() {
+        return number("index");
+    }
+
+    public List<String> voters() {
+        return texts("voters");
+    }
+
+    public List<String> leaving() {
+        return texts("leaving");
+    }
+
+    public List<String> learners() {
+        return texts("learners");
+    }
+
+    public boolean isJoint() {
+        return flag("joint");
+    }
+
+    public @Nullable String state() {
+        return text("state");
+    }
+
+    public @Nullable String action() {
+        return text("action");
+    }
+
+    /** Returns the kind of a storage fault, such as {@code no_space}. */
+    public @Nullable String storageFault() {
+        return text("kind");
+    }
+
+    public @Nullable String message() {
+        return text("message");
+    }
+
+    public @Nullable String step() {
+        return text("step");
+    }
+
+    public @Nullable String stepNode() {
+        return text("stepNode");
+    }
+
+    public @Nullable Long stepUs() {
+        return number("stepUs");
+    }
+
+    public @Nullable Long totalUs() {
+        return number("totalUs");
+    }
+
+    /** Returns how often a timeout or a pre-vote has occurred in a row. */
+    long times() {
+        return numberOr("times", 1);
+    }
+
+    long pausedMs() {
+        return numberOr("pausedMs", 0);
+    }
+
+    long electionTimeoutMs() {
+        return numberOr("electionTimeoutMs", 0);
+    }
+
+    boolean namesFeatureLevel() {
+        return number("maxFeatureLevel") != null;
+    }
+
+    /** Returns the faults that a {@code quorum_changed} event lists. */
+    List<OutageFactor> voterFaults() {
+        List<OutageFactor> all = new ArrayList<>();
+        silent().forEach(id -> all.add(new OutageFactor(id, Kind.SILENT)));
+        texts("diskStalled").forEach(id -> all.add(new OutageFactor(id, Kind.DISK_STALLED)));
+        texts("diskFull").forEach(id -> all.add(new OutageFactor(id, Kind.DISK_FULL)));
+        texts("behind").forEach(id -> all.add(new OutageFactor(id, Kind.BEHIND)));
+        return all;
+    }
+
     public @Nullable String text(String field) {
         return fields.get(field) instanceof String text ? text : null;
     }
@@ -59,27 +234,17 @@ public record NodeEvent(
         return fields.get(field) instanceof Long number ? number : absent;
     }
 
-    /** Returns this event with the time of another clock. */
-    NodeEvent at(long otherMs) {
-        return otherMs == timeMs ? this : new NodeEvent(otherMs, node, seq, type, term, fields);
-    }
-
-    /** Returns true if the field is present and true. */
-    public boolean flag(String field) {
+    boolean flag(String field) {
         return Boolean.TRUE.equals(fields.get(field));
     }
 
-    /** Returns true if the field equals {@code text}. */
     public boolean says(String field, String text) {
         return text.equals(fields.get(field));
     }
 
-    /** Returns a list field, or an empty list if the field is absent. */
     public List<String> texts(String field) {
-        List<String> texts = new ArrayList<>();
-        if (fields.get(field) instanceof List<?> list) {
-            list.forEach(text -> texts.add(String.valueOf(text)));
-        }
-        return texts;
+        return fields.get(field) instanceof List<?> list
+                ? list.stream().map(String::valueOf).toList()
+                : List.of();
     }
 }

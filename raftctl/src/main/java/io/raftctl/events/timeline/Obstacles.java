@@ -91,11 +91,11 @@ final class Obstacles {
         NodeEvent attempt = null;
         Set<String> missing = new TreeSet<>();
         for (NodeEvent e : testimony.events()) {
-            String voter = e.text("voter");
+            String voter = e.voter();
             if (e.timeMs() < fromMs
                     || e.timeMs() > toMs
                     || e.is(EventType.STARTED)
-                    || e.is(EventType.ROLE_CHANGED) && e.says("from", "precandidate")) {
+                    || e.is(EventType.ROLE_CHANGED) && "precandidate".equals(e.from())) {
                 attempt = null;
             } else if (e.is(EventType.PREVOTE_REQUESTED) && loss.voters.contains(e.node())) {
                 if (attempt != null && attempt.node().equals(e.node())) {
@@ -109,9 +109,9 @@ final class Obstacles {
                 missing.remove(e.node());
             } else if (e.is(EventType.PREVOTE) && voter != null) {
                 missing.remove(voter);
-                if (e.says("reason", "disk_stalled")) {
+                if ("disk_stalled".equals(e.reason())) {
                     found.add(new OutageFactor(voter, Kind.DISK_STALLED));
-                } else if (e.says("reason", "rebuilding")) {
+                } else if ("rebuilding".equals(e.reason())) {
                     found.add(new OutageFactor(voter, Kind.REBUILDING));
                 }
             }

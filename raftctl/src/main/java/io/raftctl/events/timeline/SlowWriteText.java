@@ -1,7 +1,6 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.text.Phrases;
-
 import java.util.Objects;
 
 /**
@@ -40,8 +39,8 @@ public final class SlowWriteText {
      * Describes a {@code slow_write} event, such as "182 ms: n3's disk takes 180 ms for an fsync".
      */
     static String of(NodeEvent e) {
-        Long total = e.number("totalUs");
-        Long us = e.number("stepUs");
+        Long total = e.totalUs();
+        Long us = e.stepUs();
         if (total == null || us == null) {
             return "-";
         }

@@ -23,8 +23,8 @@ final class Stalls {
                 .toList();
         for (NodeEvent e : leading) {
             if (e.is(EventType.QUORUM_CHANGED)) {
-                read(e, e.flag("commits"), e.number("blockedMs"), faults(e));
-            } else if (!reports && e.says("kind", "no_space")) {
+                read(e, e.commits(), e.blockedMs(), e.voterFaults());
+            } else if (!reports && "no_space".equals(e.storageFault())) {
                 // An older leader reports only its own disk.
                 boolean room = e.is(EventType.STORAGE_RECOVERED);
                 read(
@@ -36,7 +36,7 @@ final class Stalls {
                     && open == null
                     && (resigned == null
                             || resigned.timeMs() - e.timeMs() > LeaderLoss.WAKING_MS)) {
-                long ms = e.numberOr("pausedMs", 0);
+                long ms = e.pausedMs();
                 List<OutageFactor> pause = List.of(new OutageFactor(leader, Kind.PAUSED));
                 ended.add(new Outage(
                         e.timeMs() - ms,
@@ -46,17 +46,6 @@ final class Stalls {
                         new Outage.End(e.timeMs(), e.term(), ms, pause)));
             }
         }
-    }
-
-    /** Returns the faults that a {@code quorum_changed} event lists. */
-    static List<OutageFactor> faults(NodeEvent report) {
-        List<OutageFactor> all = new ArrayList<>();
-        report.texts("silent").forEach(node -> all.add(new OutageFactor(node, Kind.SILENT)));
-        report.texts("diskStalled")
-                .forEach(node -> all.add(new OutageFactor(node, Kind.DISK_STALLED)));
-        report.texts("diskFull").forEach(node -> all.add(new OutageFactor(node, Kind.DISK_FULL)));
-        report.texts("behind").forEach(node -> all.add(new OutageFactor(node, Kind.BEHIND)));
-        return all;
     }
 
     private void read(
@@ -100,7 +89,7 @@ final class Stalls {
             open = null;
         } else if (!ended.isEmpty()
                 && lastReport != null
-                && lastReport.number("blockedMs") != null) {
+                && lastReport.blockedMs() != null) {
             completeLast(without(faults, now));
         }
         faults = now;

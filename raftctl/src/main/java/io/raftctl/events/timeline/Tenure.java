@@ -201,7 +201,7 @@ final class Tenure {
         NodeEvent end = term.ofLeader(EventType.STEPPED_DOWN);
         // A frozen leader records its loss only after another node has taken over.
         if (end != null
-                && end.says("reason", "quorum_lost")
+                && "quorum_lost".equals(end.reason())
                 && (loss.fate() == null || !lackedQuorum())
                 && (next == null || next.cause() == Cause.QUORUM_LOST)
                 && !wasCutOff()) {

@@ -71,10 +71,10 @@ final class TermEvents {
         if (e.is(EventType.LEADER_ELECTED)
                 || e.is(EventType.ELECTION_LEARNED)
                 || e.is(EventType.LEADER_CHANGED)) {
-            return e.text("leader");
+            return e.leader();
         }
         boolean led = e.is(EventType.STEPPED_DOWN)
-                || e.is(EventType.ROLE_CHANGED) && NodeRole.LEADER.is(e.text("to"));
+                || e.is(EventType.ROLE_CHANGED) && NodeRole.LEADER.is(e.to());
         return led ? e.node() : null;
     }
 
@@ -91,14 +91,14 @@ final class TermEvents {
      */
     List<String> silentVoters() {
         NodeEvent lost = ofLeader(EventType.QUORUM_LOST);
-        return lost == null ? List.of() : lost.texts("silent");
+        return lost == null ? List.of() : lost.silent();
     }
 
     /** Returns the nodes that requested votes in this term. */
     Set<String> candidates() {
         Set<String> candidates = new TreeSet<>();
         for (NodeEvent e : events) {
-            String candidate = e.text("candidate");
+            String candidate = e.candidate();
             boolean stood = e.is(EventType.VOTE_REQUESTED) || e.is(EventType.VOTE);
             if (stood && candidate != null) {
                 candidates.add(candidate);
@@ -112,6 +112,6 @@ final class TermEvents {
      * candidate.
      */
     List<NodeEvent> votes(String candidate) {
-        return all(e -> e.is(EventType.VOTE) && e.says("candidate", candidate));
+        return all(e -> e.is(EventType.VOTE) && candidate.equals(e.candidate()));
     }
 }

@@ -56,7 +56,7 @@ final class Testimony {
         aheadMs.put(next.leader(), 0L);
         for (NodeEvent vote : term.votes(next.leader())) {
             if (has(vote)
-                    && vote.says("voter", vote.node())
+                    && vote.node().equals(vote.voter())
                     && next.votes().contains(vote.node())) {
                 long lateMs = vote.timeMs() - next.timeMs();
                 aheadMs.putIfAbsent(

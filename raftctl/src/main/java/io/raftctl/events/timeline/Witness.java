@@ -4,7 +4,6 @@ import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.AutopilotAction;
 import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
-
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -61,7 +60,7 @@ final class Witness {
                 absence = Kind.STOPPED;
             } else if (absence != Kind.STOPPED) {
                 // A node whose events are being left out may have run for much longer.
-                absence = e.numberOr("times", 0) >= THINNED ? Kind.SILENT : Kind.DOWN;
+                absence = e.times() >= THINNED ? Kind.SILENT : Kind.DOWN;
             }
             read(e);
             previous = e;
@@ -101,26 +100,26 @@ final class Witness {
         if (e.is(EventType.CONFIG_CHANGED)) {
             sharesId.put(
                     e.timeMs(),
-                    e.texts("voters").contains(node) && e.texts("learners").contains(node));
+                    e.voters().contains(node) && e.learners().contains(node));
         }
-        Kind disk = e.says("kind", "stalled")
+        Kind disk = "stalled".equals(e.storageFault())
                 ? Kind.DISK_STALLED
-                : e.says("kind", "no_space") ? Kind.DISK_FULL : null;
+                : "no_space".equals(e.storageFault()) ? Kind.DISK_FULL : null;
         if ((e.is(EventType.LEADER_CHANGED) || e.is(EventType.LEADER_ELECTED))
-                && e.text("leader") != null) {
+                && e.leader() != null) {
             followed.putIfAbsent(e.term(), e.timeMs());
         } else if (e.is(EventType.PAUSED)) {
-            add(new Trouble(Kind.PAUSED, e.timeMs() - e.numberOr("pausedMs", 0), e.timeMs()));
+            add(new Trouble(Kind.PAUSED, e.timeMs() - e.pausedMs(), e.timeMs()));
         } else if (e.is(EventType.STORAGE_FAULT) && disk != null) {
             open.putIfAbsent(disk, e.timeMs() - (disk == Kind.DISK_STALLED ? STALL_NOTICE_MS : 0));
         } else if (e.is(EventType.STORAGE_RECOVERED) && disk != null) {
             close(disk, e);
-        } else if (e.is(EventType.ENTRIES_LOST) || e.says("state", MemberState.REBUILDING.word())) {
+        } else if (e.is(EventType.ENTRIES_LOST) || MemberState.REBUILDING.is(e.state())) {
             open.putIfAbsent(Kind.REBUILDING, e.timeMs());
-        } else if (e.says("state", MemberState.DAMAGED.word())) {
+        } else if (MemberState.DAMAGED.is(e.state())) {
             open.putIfAbsent(Kind.DAMAGED, e.timeMs());
         } else if (e.is(EventType.AUTOPILOT)
-                && e.says("action", AutopilotAction.SET_ASIDE.word())) {
+                && AutopilotAction.SET_ASIDE.is(e.action())) {
             close(Kind.DAMAGED, e);
             open.putIfAbsent(Kind.REBUILDING, e.timeMs());
         } else if (e.is(EventType.LOG_REBUILT)) {
@@ -163,7 +162,7 @@ final class Witness {
      */
     boolean reportedQuorumBefore(NodeEvent e) {
         Map.Entry<Long, NodeEvent> start = starts.lowerEntry(e.seq());
-        return start != null && start.getValue().number("maxFeatureLevel") != null;
+        return start != null && start.getValue().namesFeatureLevel();
     }
 
     NodeEvent last() {
