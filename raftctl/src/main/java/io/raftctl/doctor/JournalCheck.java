@@ -11,7 +11,6 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,10 +66,10 @@ final class JournalCheck implements DoctorCheck {
         for (NodeEvent event : facts.journals().events()) {
             // A damaged snapshot has an alarm, which lasts as long.
             if (event.is(EventType.STORAGE_FAULT)
-                    && !event.says("kind", "snapshot_damaged")
+                    && !"snapshot_damaged".equals(event.storageFault())
                     && ageMs(facts, event) <= HOUR_MS) {
                 last.merge(
-                        event.node() + " " + event.text("kind"),
+                        event.node() + " " + event.storageFault(),
                         event,
                         (a, b) -> a.seq() > b.seq() ? a : b);
             }
@@ -79,26 +78,26 @@ final class JournalCheck implements DoctorCheck {
             String node = fault.node();
             boolean recovered = facts.journals().events().stream()
                     .anyMatch(event -> event.is(EventType.STORAGE_RECOVERED)
-                            && Objects.equals(event.text("kind"), fault.text("kind"))
+                            && Objects.equals(event.storageFault(), fault.storageFault())
                             && event.node().equals(node)
                             && event.seq() > fault.seq());
             findings.add(Finding.of(
                             recovered ? FindingCode.STORAGE_RECOVERED : FindingCode.STORAGE_FAULT,
                             node,
                             node
-                                    + (fault.says("kind", "files_lost")
+                                    + ("files_lost".equals(fault.storageFault())
                                             ? " lost files "
                                             : " had a disk error ")
                                     + Phrases.duration(ageMs(facts, fault)) + " ago"
                                     + (recovered ? " and has recovered: " : ": ")
-                                    + fault.text("message"),
+                                    + fault.message(),
                             Step.run(
                                     "events",
                                     "--since",
                                     "1h",
                                     "--type",
                                     "storage_fault,storage_recovered"))
-                    .with("kind", String.valueOf(fault.text("kind")))
+                    .with("kind", String.valueOf(fault.storageFault()))
                     .with("ageMs", ageMs(facts, fault)));
         });
     }

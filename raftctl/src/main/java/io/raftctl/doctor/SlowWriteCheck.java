@@ -8,7 +8,6 @@ import io.raftd.names.EventType;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +34,7 @@ final class SlowWriteCheck implements DoctorCheck {
         for (NodeEvent event : facts.journals().events()) {
             if (event.is(EventType.SLOW_WRITE) && JournalCheck.ageMs(facts, event) <= RECENT_MS) {
                 byCause.computeIfAbsent(
-                                event.text("stepNode") + " " + causingStep(event),
+                                event.stepNode() + " " + causingStep(event),
                                 cause -> new ArrayList<>())
                         .add(event);
             }
@@ -59,7 +58,7 @@ final class SlowWriteCheck implements DoctorCheck {
     }
 
     private static String causingStep(NodeEvent event) {
-        String step = String.valueOf(event.text("step"));
+        String step = String.valueOf(event.step());
         return switch (step) {
             case "disk_queue" -> "fsync";
             case "commit", "reply" -> "queue";
@@ -70,7 +69,7 @@ final class SlowWriteCheck implements DoctorCheck {
     /** Returns the events that timed the cause itself. If none did, returns all of them. */
     private static List<NodeEvent> clearest(List<NodeEvent> events) {
         List<NodeEvent> direct = events.stream()
-                .filter(event -> causingStep(event).equals(event.text("step")))
+                .filter(event -> causingStep(event).equals(event.step()))
                 .toList();
         return direct.isEmpty() ? events : direct;
     }
@@ -81,10 +80,10 @@ final class SlowWriteCheck implements DoctorCheck {
 
     private static Finding summary(ClusterFacts facts, List<NodeEvent> events) {
         List<NodeEvent> clearest = clearest(events);
-        String step = String.valueOf(clearest.get(0).text("step"));
-        String node = String.valueOf(events.get(0).text("stepNode"));
+        String step = String.valueOf(clearest.get(0).step());
+        String node = String.valueOf(events.get(0).stepNode());
         long medianUs = clearest.stream()
-                .map(event -> Objects.requireNonNullElse(event.number("stepUs"), 0L))
+                .map(event -> Objects.requireNonNullElse(event.stepUs(), 0L))
                 .sorted()
                 .toList()
                 .get((clearest.size() - 1) / 2);
