@@ -4,7 +4,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.Outage;
 import io.raftctl.output.Column;
@@ -58,7 +57,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
         boolean json = globals().format().isJson();
         try (Journals journals = source.open(globals())) {
             List<NodeEvent> events = source.first(globals(), journals.next()).found();
-            ElectionHistory history = new ElectionHistory(events);
+            ElectionHistory history = ElectionHistory.read(events);
             List<LeaderChange> changes = history.changes().stream()
                     .filter(change -> span.has(change.timeMs()) && (change.hasLeader() || !json))
                     .toList();
@@ -99,11 +98,9 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                         Column.narrow("TIME", change -> Text.clock(change.timeMs(), nowMs)),
                         Column.wide("TIME", change -> Text.time(change.timeMs())),
                         Column.of("TERM", LeaderChange::term),
-                        Column.of("LEADER", LeaderChangeText::leader),
-                        Column.of("WHY", LeaderChangeText::why),
-                        Column.of(
-                                "NO-LEADER-FOR",
-                                change -> Phrases.cell(LeaderChangeText.leaderless(change))),
+                        Column.of("LEADER", LeaderChange::leaderText),
+                        Column.of("WHY", LeaderChange::why),
+                        Column.of("NO-LEADER-FOR", change -> Phrases.cell(change.leaderlessText())),
                         Column.wide("DETAIL", LeaderChange::sentence)),
                 ElectionsHistoryCommand::json);
     }

@@ -83,6 +83,21 @@ class ElectionsCommandTest {
     }
 
     @Test
+    void transferLastsAsLongInTheDashboardWhicheverJournalsEachHasRead() {
+        journals.event(
+                "n3", 9019, 3, "leader_elected", "leader=n3", "electionMs=19", "transfer=true");
+        assertTransferLasted19Ms();
+        journals.event("n2", 9012, 2, "stepped_down", "reason=handed_over", "to=n3");
+        assertTransferLasted19Ms();
+    }
+
+    private void assertTransferLasted19Ms() {
+        assertThat(succeed("elections", "history").out()).containsPattern("n2 handed over +19ms");
+        assertThat(succeed("dashboard", "--once", "--view", "2").out())
+                .containsPattern("n2 handed over +19 ms");
+    }
+
+    @Test
     void historySupportsJsonAndSince() {
         List<JsonObject> changes = objects(succeed("elections", "history", "-o", "jsonl"));
         assertThat(changes).hasSize(2);

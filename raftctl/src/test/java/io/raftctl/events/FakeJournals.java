@@ -95,7 +95,16 @@ final class FakeJournals {
         event("n1", 10, 1, "leader_elected", "leader=n1", "votes=n1,n2", "electionMs=4");
         event("n2", 20, 1, "leader_changed", "leader=n1");
         event("n2", 5000, 1, "election_timeout", "leader=n1", "silentMs=1400", "hindrance=null");
-        event("n2", 5001, 2, "vote_requested", "candidate=n2", "lastIndex=9", "transfer=false");
+        event(
+                "n2",
+                5001,
+                2,
+                "vote_requested",
+                "candidate=n2",
+                "lastIndex=9",
+                "leader=n1",
+                "silentMs=1401",
+                "transfer=false");
         event("n3", 5002, 2, "vote", "candidate=n2", "voter=n3", "granted=true", "reason=null");
         event("n2", 5004, 2, "vote", "candidate=n2", "voter=n3", "granted=true", "reason=null");
         event("n2", 5005, 2, "leader_elected", "leader=n2", "votes=n2,n3", "electionMs=213");

@@ -2,12 +2,14 @@ package io.raftctl.dashboard.model;
 
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
+import io.raftctl.events.timeline.Leadership;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.Outage;
 import io.raftctl.lock.LockSurvey;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
+import io.raftd.names.EventType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,13 +36,12 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes, sorted by id
  * @param events the latest events that the nodes reported, oldest first: up to {@link #EVENTS} that
  *     explain elections, and as many others
- * @param changes the changes of leader, derived from {@code events}, oldest first
- * @param downtimes the times in which nothing could commit, derived from {@code events}
+ * @param history the elections and outages in {@code events}
  * @param samples the last {@link #SAMPLES} performance samples and about one a second of the hour
  *     before, oldest first
  * @param logs each node's last log entries, by node id
  * @param logDenial why the user may not read the logs, or null
- * @param outages the failures that the dashboard itself has observed
+ * @param observations what the dashboard itself has seen
  */
 public record DashboardState(
         long nowMs,
@@ -51,18 +52,24 @@ public record DashboardState(
         @Nullable ClusterView answered,
         List<NodeState> nodes,
         List<NodeEvent> events,
-        List<LeaderChange> changes,
-        List<Outage> downtimes,
+        ElectionHistory history,
         List<PerformanceSample> samples,
         Map<String, NodeLog> logs,
         @Nullable String logDenial,
-        Outages outages,
+        Observations observations,
         LockSurvey locks,
         Activities activities) {
     private static final long HOUR_MS = 3_600_000;
     private static final long THINNED_MS = 900;
     public static final int EVENTS = 2000;
     public static final int SAMPLES = 700;
+
+    /** A smaller difference between clocks may be an error of measurement, and is ignored. */
+    private static final long MIN_SKEW_MS = 1000;
+
+    /** The frequent events that neither begin nor end an interval of the history. */
+    private static final Set<EventType> ROUTINE =
+            Set.of(EventType.ACCESS, EventType.SLOW_WRITE, EventType.SNAPSHOT_TAKEN);
 
     public static final DashboardState EMPTY = new DashboardState(
             0,
@@ -72,21 +79,40 @@ public record DashboardState(
             null,
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
+            ElectionHistory.read(List.of()),
             List.of(),
             Map.of(),
             null,
-            Outages.NONE,
+            Observations.NONE,
             LockSurvey.NONE,
             Activities.NONE);
 
     public DashboardState {
         nodes = List.copyOf(nodes);
         events = List.copyOf(events);
-        changes = List.copyOf(changes);
         samples = List.copyOf(samples);
         logs = Map.copyOf(logs);
+    }
+
+    public List<LeaderChange> changes() {
+        return history.changes();
+    }
+
+    public List<Outage> downtimes() {
+        return history.outages();
+    }
+
+    /** Converts a time from a node's clock to that of this machine. */
+    long localMs(String clock, long timeMs) {
+        for (NodeState node : nodes) {
+            Long aheadMs = node.view().clockOffsetMs();
+            if (aheadMs != null
+                    && Math.abs(aheadMs) >= MIN_SKEW_MS
+                    && node.name().equals(clock)) {
+                return timeMs - aheadMs;
+            }
+        }
+        return timeMs;
     }
 
     /** Returns this state with the clock set to {@code timeMs}. */
@@ -99,12 +125,11 @@ public record DashboardState(
                 answered,
                 nodes,
                 events,
-                changes,
-                downtimes,
+                history,
                 samples,
                 logs,
                 logDenial,
-                outages,
+                observations,
                 locks,
                 activities);
     }
@@ -117,7 +142,7 @@ public record DashboardState(
                         ? node.late(poll.lateMs().getOrDefault(node.view().address(), 0L))
                         : node)
                 .toList();
-        boolean hasNews = poll.events().stream().anyMatch(NodeEvent::explainsElections);
+        boolean hasNews = poll.events().stream().anyMatch(e -> !ROUTINE.contains(e.kind()));
         boolean anyAnswer = cluster.isAnswered();
         List<NodeEvent> all = eventsWith(poll.events());
         return new DashboardState(
@@ -134,12 +159,11 @@ public record DashboardState(
                 anyAnswer ? cluster : answered,
                 next,
                 all,
-                hasNews ? ElectionHistory.withLosses(all) : changes,
-                hasNews ? new ElectionHistory(all).outages() : downtimes,
+                hasNews ? ElectionHistory.read(all) : history,
                 samplesWith(PerformanceSample.of(poll, samples)),
                 logs(poll),
                 poll.logDenial(),
-                outages.with(poll, nodes, next),
+                observations.with(poll, nodes, next),
                 locks.updated(poll.locks()),
                 activities.with(poll, next));
     }
@@ -176,7 +200,7 @@ public record DashboardState(
         }
         boolean lasts = polled != null
                 && polled.health() == Health.UNAVAILABLE
-                && downtime.equals(downtimes.get(downtimes.size() - 1));
+                && downtime.equals(downtimes().get(downtimes().size() - 1));
         return lasts ? nowMs : downtime.timeMs();
     }
 
@@ -250,7 +274,22 @@ public record DashboardState(
 
     /** Returns the time since the cluster last had a leader, or null if that is unknown. */
     public @Nullable Long leaderlessMs() {
-        Long endMs = outages.leaderEndMs(events);
+        Long endMs = leaderLostMs();
         return endMs == null ? null : (Long) Math.max(0, nowMs - endMs);
+    }
+
+    /**
+     * Returns the history's date for the loss of the last leader, or else its last sign of life.
+     */
+    @Nullable
+    Long leaderLostMs() {
+        List<Leadership> all = history.leaderships();
+        Leadership last = all.isEmpty() ? null : all.get(all.size() - 1);
+        Long seenMs = observations.ledMs();
+        if (last == null || last.toMs() == null || last.term() < observations.ledTerm()) {
+            return seenMs;
+        }
+        long toMs = localMs(last.clock(), last.toMs());
+        return last.dated() || seenMs == null ? toMs : Math.max(toMs, seenMs);
     }
 }

@@ -6,7 +6,6 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.ElectionStep;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.Outage;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
@@ -54,20 +53,16 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
     @Override
     public String text() {
         return String.join(
-                " ",
-                "term " + change.term(),
-                LeaderChangeText.leader(change),
-                change.why(),
-                change.sentence());
+                " ", "term " + change.term(), change.leaderText(), change.why(), change.sentence());
     }
 
     @Override
     public Details details() {
         Details.Builder all = new Details.Builder("Term " + change.term())
                 .put("time", Text.time(change.timeMs()))
-                .put("leader", LeaderChangeText.leader(change))
+                .put("leader", change.leaderText())
                 .put("why", change.why())
-                .put("no leader for", LeaderChangeText.leaderless(change))
+                .put("no leader for", change.leaderlessText())
                 .put("detail", change.sentence());
         for (Outage outage : state.downtimes()) {
             if (outage.touches(change.term())) {

@@ -7,7 +7,6 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftd.text.Phrases;
 
 import java.util.List;
@@ -64,9 +63,7 @@ final class ElectionsView implements View<ElectionRow> {
                                 "LEADER",
                                 0,
                                 row -> ShortText.name(
-                                        canvas,
-                                        LeaderChangeText.leader(row.change()),
-                                        canvas.columns() / 4))
+                                        canvas, row.change().leaderText(), canvas.columns() / 4))
                         .styled(row -> row.change().hasLeader() ? CellStyle.LEADER : CellStyle.BAD),
                 GridColumn.<ElectionRow>rest("WHY", row -> row.change().why()).atLeast(20),
                 GridColumn.<ElectionRow>left(
@@ -76,9 +73,7 @@ final class ElectionsView implements View<ElectionRow> {
                                         String.join(" ", row.change().votes())))
                         .atLeast(20),
                 GridColumn.<ElectionRow>right(
-                                "NO LEADER FOR",
-                                1,
-                                row -> LeaderChangeText.leaderless(row.change()))
+                                "NO LEADER FOR", 1, row -> row.change().leaderlessText())
                         .styled(row -> row.endsAnOutage() ? CellStyle.BAD : CellStyle.PLAIN));
     }
 

@@ -3,17 +3,54 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.FoldedEvent;
+import io.raftctl.events.timeline.HealedSplit;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Text;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** A row of the dashboard's Events view. */
-record EventLine(FoldedEvent folded) implements ViewItem {
+/**
+ * A row of the dashboard's events.
+ *
+ * @param split the healing that the row stands for, or null
+ */
+record EventLine(FoldedEvent folded, @Nullable HealedSplit split) implements ViewItem {
+    /** Returns a row for each healed split and for the other events, oldest first. */
+    static List<EventLine> of(List<NodeEvent> events, List<HealedSplit> splits) {
+        List<NodeEvent> others = events.stream()
+                .filter(e -> splits.stream().noneMatch(split -> split.includes(e)))
+                .toList();
+        List<EventLine> lines = new ArrayList<>();
+        FoldedEvent.of(others).forEach(folded -> lines.add(new EventLine(folded, null)));
+        for (HealedSplit split : splits) {
+            lines.add(new EventLine(new FoldedEvent(List.of(split.rejoined())), split));
+        }
+        lines.sort(Comparator.comparingLong(line -> line.event().timeMs()));
+        return lines;
+    }
+
+    String type() {
+        return split == null ? event().type() : "split healed";
+    }
+
+    String detail() {
+        return split == null ? folded.detail() : split.detail();
+    }
+
+    String sentence() {
+        return split == null ? folded.sentence() : type() + ": " + detail();
+    }
+
     NodeEvent event() {
         return folded.last();
     }
 
     CellStyle style() {
+        if (split != null) {
+            return CellStyle.GOOD;
+        }
         return switch (event().kind()) {
             case DIVERGED, ENTRIES_LOST, STORAGE_FAULT -> CellStyle.BAD;
             case ELECTION_TIMEOUT,
@@ -45,22 +82,20 @@ record EventLine(FoldedEvent folded) implements ViewItem {
     @Override
     public String text() {
         return String.join(
-                " ",
-                event().node(),
-                event().type(),
-                "term " + event().term(),
-                folded.detail(),
-                folded.sentence());
+                " ", event().node(), type(), "term " + event().term(), detail(), sentence());
     }
 
     @Override
     public Details details() {
-        Details.Builder all = new Details.Builder("Event " + event().type())
+        Details.Builder all = new Details.Builder("Event " + type())
                 .put("time", Text.time(event().timeMs()))
                 .put("node", event().node())
                 .put("seq", event().seq())
                 .put("term", event().term())
-                .put("detail", EventText.of(event()));
+                .put("detail", split == null ? EventText.of(event()) : detail());
+        if (split != null) {
+            split.repairs().forEach(e -> all.put(e.node(), EventText.sentence(e)));
+        }
         if (folded.events().size() > 1) {
             all.put(
                     "repeats",

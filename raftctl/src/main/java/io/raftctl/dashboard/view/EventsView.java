@@ -4,7 +4,6 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.FoldedEvent;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ final class EventsView implements View<EventLine> {
 
     @Override
     public List<EventLine> items(DashboardState state) {
-        return FoldedEvent.of(state.events()).stream().map(EventLine::new).toList();
+        return EventLine.of(state.events(), state.history().healedSplits());
     }
 
     @Override
@@ -32,15 +31,13 @@ final class EventsView implements View<EventLine> {
         if (canvas.columns() >= Canvas.WIDE) {
             columns.add(GridColumn.right(
                     "TERM", 0, line -> String.valueOf(line.event().term())));
-            columns.add(
-                    GridColumn.<EventLine>left("TYPE", 0, line -> line.event().type())
-                            .atLeast(TYPE_WIDTH)
-                            .styled(EventLine::style));
-            columns.add(GridColumn.rest("DETAIL", line -> line.folded().detail()));
+            columns.add(GridColumn.<EventLine>left("TYPE", 0, EventLine::type)
+                    .atLeast(TYPE_WIDTH)
+                    .styled(EventLine::style));
+            columns.add(GridColumn.rest("DETAIL", EventLine::detail));
         } else {
-            columns.add(
-                    GridColumn.<EventLine>rest("EVENT", line -> line.folded().sentence())
-                            .styled(EventLine::style));
+            columns.add(GridColumn.<EventLine>rest("EVENT", EventLine::sentence)
+                    .styled(EventLine::style));
         }
         Lanes.add(layout, 1, input);
         layout.add(0, input.table("Events", columns).noted(input.count()))

@@ -102,13 +102,13 @@ final class Lanes {
             drawTerms(plot.below(nodes.size()), axis);
         }
         Canvas labels = plot.below(Math.min(nodes.size() + 1, canvas.rows() - 1));
-        axis.drawLabels(labels);
         boolean[] outage = outageCells(state, axis);
         for (int i = 0; i < outage.length; i++) {
             if (outage[i]) {
                 labels.put(i, 0, labels.glyph(Glyph.OUTAGE), CellStyle.BAD);
             }
         }
+        axis.drawLabels(labels);
     }
 
     /** Names each term where it begins, if there is room before the next one. */

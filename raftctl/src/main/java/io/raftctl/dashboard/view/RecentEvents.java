@@ -4,13 +4,12 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.EventText;
-import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.Outage;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -49,7 +48,7 @@ final class RecentEvents {
                 .map(RecentEvents::row)
                 .toList();
         List<Row> all = new ArrayList<>(configurationChanges(state));
-        state.outages()
+        state.observations()
                 .silences()
                 .forEach(silence -> all.add(new Row(
                         silence.timeMs(), silence.node(), "stopped answering", CellStyle.WARNING)));
@@ -87,9 +86,8 @@ final class RecentEvents {
     }
 
     private static Row row(LeaderChange change) {
-        String gap = change.leaderlessMs() == null
-                ? ""
-                : "; no leader for " + LeaderChangeText.leaderless(change);
+        String gap =
+                change.leaderlessMs() == null ? "" : "; no leader for " + change.leaderlessText();
         String why = change.cause() == LeaderChange.Cause.UNKNOWN ? "" : ": " + change.why();
         return new Row(
                 change.timeMs(),
@@ -106,17 +104,13 @@ final class RecentEvents {
                 .filter(event -> !"log read".equals(event.action()))
                 .toList();
         Map<String, Row> rows = new LinkedHashMap<>();
-        for (FoldedEvent folded : FoldedEvent.of(events)) {
-            NodeEvent last = folded.last();
+        for (EventLine line : EventLine.of(events, state.history().healedSplits())) {
+            NodeEvent last = line.event();
             rows.put(
                     last.is(EventType.SLOW_WRITE)
                             ? "slow writes of term " + last.term()
-                            : folded.id(),
-                    new Row(
-                            last.timeMs(),
-                            last.node(),
-                            folded.sentence(),
-                            new EventLine(folded).style()));
+                            : line.key(),
+                    new Row(last.timeMs(), last.node(), line.sentence(), line.style()));
         }
         return List.copyOf(rows.values());
     }

@@ -116,8 +116,7 @@ public final class ElectionNarrator {
                         change.sentence(),
                         change.leaderlessMs() == null
                                 ? List.of()
-                                : List.of("No leader for " + LeaderChangeText.leaderless(change)
-                                        + ".")))
+                                : List.of("No leader for " + change.leaderlessText() + ".")))
                 .findFirst()
                 .orElse(null);
     }

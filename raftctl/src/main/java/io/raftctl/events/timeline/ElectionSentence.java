@@ -23,47 +23,26 @@ final class ElectionSentence {
     private final String leader;
     private final StringBuilder text = new StringBuilder();
 
-    ElectionSentence(TermEvents term, String leader) {
-        this.term = term;
-        this.leader = leader;
-    }
-
-    ElectionSentence won(@Nullable Long electionMs) {
+    ElectionSentence(Election election, String cause) {
+        term = election.events();
+        leader = election.leader();
         text.append(leader).append(" won term ").append(term.number);
-        if (electionMs != null) {
-            text.append(" in ").append(Phrases.duration(electionMs));
+        if (election.electionMs() != null) {
+            text.append(" in ").append(Phrases.duration(election.electionMs()));
         }
-        return this;
+        text.append(votes(election.votes())).append(", ").append(cause);
+        for (Refusal refusal : election.refusals()) {
+            text.append("; ").append(refusal.voter()).append(" refused: ").append(why(refusal));
+        }
     }
 
-    /**
-     * Appends the nodes that voted for the leader.
-     *
-     * @param all whether the list is complete. A list that the leader itself reported is complete.
-     */
-    ElectionSentence votes(List<String> votes, boolean all) {
-        if (votes.equals(List.of(leader))) {
-            text.append(" with its own vote");
-        } else if (votes.isEmpty()) {
-            text.append(" (votes unknown)");
-        } else {
-            text.append(" with the votes of ")
-                    .append(all ? "" : "at least ")
-                    .append(Phrases.and(votes));
+    /** Names the votes. Only the winner's own report has all of them. */
+    private String votes(List<String> votes) {
+        if (votes.isEmpty()) {
+            return " (votes unknown)";
         }
-        return this;
-    }
-
-    ElectionSentence reason(ElectionCause reason) {
-        text.append(", ").append(reason.words());
-        return this;
-    }
-
-    ElectionSentence refusals(List<Refusal> refusals) {
-        for (Refusal r : refusals) {
-            text.append("; ").append(r.voter()).append(" refused: ").append(why(r));
-        }
-        return this;
+        String named = (term.result() == null ? "at least " : "") + Phrases.and(votes);
+        return votes.equals(List.of(leader)) ? " with its own vote" : " with the votes of " + named;
     }
 
     private String why(Refusal refusal) {
@@ -98,8 +77,7 @@ final class ElectionSentence {
      * Appends the terms that have no known leader, and the candidates of each such term. These
      * terms start at {@code first} and end just before the new leader's term.
      */
-    ElectionSentence between(
-            long first, NavigableMap<Long, TermEvents> known, JournalCoverage coverage) {
+    void between(long first, NavigableMap<Long, TermEvents> known, JournalCoverage coverage) {
         if (term.number - first > MAX_LISTED_TERMS) {
             text.append("; terms ").append(first).append(" to ").append(term.number - 1);
             text.append(" had no known leader");
@@ -109,7 +87,6 @@ final class ElectionSentence {
                 text.append("; ").append(lost(number, known.get(number), sure));
             }
         }
-        return this;
     }
 
     private static String lost(long number, @Nullable TermEvents lost, boolean sure) {

@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,6 @@ public record ElectionStep(long timeMs, String node, String text) {
             case LEADER_CHANGED -> "follows " + e.leader();
             default -> "loses its quorum: " + EventText.of(e);
         };
-        return new ElectionStep(
-                e.happenedMs(), node, text);
+        return new ElectionStep(e.happenedMs(), node, text);
     }
 }

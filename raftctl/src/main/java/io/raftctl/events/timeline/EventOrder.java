@@ -155,10 +155,8 @@ public final class EventOrder {
                                 e.candidate())
                         : key(e.kind(), e.node(), e.voter());
             }
-            case LEADER_CHANGED, ELECTION_LEARNED ->
-                key(EventType.LEADER_ELECTED, e.leader());
-            case SNAPSHOT_SENT ->
-                key(EventType.SNAPSHOT_INSTALLED, e.to(), e.index());
+            case LEADER_CHANGED, ELECTION_LEARNED -> key(EventType.LEADER_ELECTED, e.leader());
+            case SNAPSHOT_SENT -> key(EventType.SNAPSHOT_INSTALLED, e.to(), e.index());
             default -> List.of();
         };
     }

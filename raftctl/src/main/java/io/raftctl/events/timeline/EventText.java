@@ -31,8 +31,7 @@ public final class EventText {
                     case ROLE_CHANGED -> field(e, "to") + optional(": ", e, "reason");
                     case LEADER_ELECTED -> elected(e);
                     case ELECTION_LEARNED -> field(e, "leader") + " won " + elected(e);
-                    case LEADER_CHANGED ->
-                        e.leader() == null ? "no leader" : e.leader() + " leads";
+                    case LEADER_CHANGED -> e.leader() == null ? "no leader" : e.leader() + " leads";
                     case STEPPED_DOWN -> stepDownReason(e);
                     case QUORUM_LOST -> silent(e.silent(), "is", "are");
                     case QUORUM_REGAINED -> duration("after ", e, "lostMs");
@@ -41,9 +40,7 @@ public final class EventText {
                     case CLOCK_JUMPED ->
                         (e.numberOr("byMs", 0) < 0 ? "back by " : "forward by ")
                                 + Phrases.duration(Math.abs(e.numberOr("byMs", 0)));
-                    case TRANSFER_STARTED ->
-                        "to " + field(e, "target")
-                                + transferMotive(e);
+                    case TRANSFER_STARTED -> "to " + field(e, "target") + transferMotive(e);
                     case TRANSFER_FAILED -> field(e, "target") + " did not take over";
                     case CONFIG_CHANGED -> configuration(e);
                     case STARTED ->
@@ -60,7 +57,9 @@ public final class EventText {
                                 + optional(": ", e, "reason");
                     case SLOW_WRITE -> SlowWriteText.of(e);
                     case FAULT_INJECTED ->
-                        e.says("faults", "none") ? "all faults removed" : field(e, "faults");
+                        field(e, "faults").equals("none")
+                                ? "all faults removed"
+                                : field(e, "faults");
                     default -> storage(e);
                 }
                 + times(e);
@@ -92,7 +91,7 @@ public final class EventText {
                                         ? "the data directory is complete again"
                                         : "the disk has space again";
             case RESTORED ->
-                (e.says("scope", "all") ? "all keys" : "a prefix")
+                (field(e, "scope").equals("all") ? "all keys" : "a prefix")
                         + optional(" as of index ", e, "backupIndex");
             case EVENTS_DROPPED, ACCESS_DROPPED -> field(e, "count") + " not recorded";
             default ->
@@ -116,8 +115,7 @@ public final class EventText {
             case VOTE_REQUESTED -> "asked for votes for term " + e.term();
             case PREVOTE, VOTE -> voteSentence(e) + times(e);
             case ROLE_CHANGED -> "became " + of(e);
-            case LEADER_CHANGED ->
-                e.leader() == null ? "has no leader" : "knows that " + of(e);
+            case LEADER_CHANGED -> e.leader() == null ? "has no leader" : "knows that " + of(e);
             case ELECTION_LEARNED -> "learned that " + of(e);
             case QUORUM_LOST -> "lost its quorum: " + of(e);
             case QUORUM_CHANGED -> of(e);
@@ -138,10 +136,13 @@ public final class EventText {
             case DIVERGED -> "diverged " + of(e);
             case STORAGE_FAULT -> "reported a disk problem: " + of(e);
             case STORAGE_RECOVERED ->
-                "no_space".equals(e.storageFault()) ? "has disk space again" : "reported that " + of(e);
+                "no_space".equals(e.storageFault())
+                        ? "has disk space again"
+                        : "reported that " + of(e);
             case RESTORED -> "restored " + of(e);
             case AUTOPILOT -> of(e);
-            case FAULT_INJECTED -> e.says("faults", "none") ? of(e) : "fault injected: " + of(e);
+            case FAULT_INJECTED ->
+                field(e, "faults").equals("none") ? of(e) : "fault injected: " + of(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };
     }
@@ -159,7 +160,7 @@ public final class EventText {
             return "changed the configuration: " + configuration(e);
         }
         List<String> left = Stream.of(before.voters(), before.leaving(), before.learners())
-.flatMap(List::stream)
+                .flatMap(List::stream)
                 .filter(id -> !voters.contains(id)
                         && !learners.contains(id)
                         && !e.leaving().contains(id))
@@ -171,9 +172,8 @@ public final class EventText {
                             : "; " + Phrases.and(left)
                                     + (left.size() == 1 ? " has left" : " have left"));
         }
-        List<String> added = learners.stream()
-                .filter(id -> !before.learners().contains(id))
-                .toList();
+        List<String> added =
+                learners.stream().filter(id -> !before.learners().contains(id)).toList();
         if (!added.isEmpty()) {
             return "added " + Phrases.and(added) + " as a learner";
         }
@@ -282,10 +282,7 @@ public final class EventText {
                 + (leaving == 0
                         ? ""
                         : ", " + field(e, "leaving") + (leaving == 1 ? " leaves" : " leave"))
-                + optional(
-                        e.learners().size() == 1 ? ", learner " : ", learners ",
-                        e,
-                        "learners")
+                + optional(e.learners().size() == 1 ? ", learner " : ", learners ", e, "learners")
                 + (e.isJoint() ? " (joint)" : "") + duration("; read lease ", e, "leaseMs");
     }
 

@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,8 +21,8 @@ final class JournalCoverage {
     private final Map<String, Long> firstStarts = new HashMap<>();
     private final NavigableMap<Long, NodeEvent> configurations = new TreeMap<>();
 
-    /** The stretches of each node's journal, by the last term whose leader they know. */
-    private final List<NavigableMap<Long, Witness>> stretches = new ArrayList<>();
+    /** The spans of each node's journal, by the last term whose leader they know. */
+    private final List<NavigableMap<Long, JournalSpan>> spans = new ArrayList<>();
 
     JournalCoverage(NavigableMap<Long, TermEvents> terms) {
         this.terms = terms;
@@ -34,14 +35,14 @@ final class JournalCoverage {
         }
         for (List<NodeEvent> journal : journals.values()) {
             journal.sort(Comparator.comparingLong(NodeEvent::seq));
-            NavigableMap<Long, Witness> byTerm = new TreeMap<>();
-            for (Witness witness : Witness.of(journal)) {
-                byTerm.put(Long.MAX_VALUE, witness);
-                if (!witness.followed().isEmpty()) {
-                    byTerm.putIfAbsent(witness.followed().lastKey(), witness);
+            NavigableMap<Long, JournalSpan> byTerm = new TreeMap<>();
+            for (JournalSpan span : JournalSpan.of(journal)) {
+                byTerm.put(Long.MAX_VALUE, span);
+                if (!span.followed().isEmpty()) {
+                    byTerm.putIfAbsent(span.followed().lastKey(), span);
                 }
             }
-            stretches.add(byTerm);
+            spans.add(byTerm);
         }
     }
 
@@ -53,11 +54,12 @@ final class JournalCoverage {
         } else if (e.is(EventType.CONFIG_CHANGED)) {
             // A node that catches up passes through old configurations.
             configurations.merge(
-                    e.term(),
-                    e,
-                    (one, other) ->
-                            one.numberOr("index", 0) > other.numberOr("index", 0) ? one : other);
+                    e.term(), e, (one, other) -> index(one) > index(other) ? one : other);
         }
+    }
+
+    private static long index(NodeEvent configuration) {
+        return Objects.requireNonNullElse(configuration.index(), 0L);
     }
 
     /** Returns the nodes that have a journal. */
@@ -65,9 +67,9 @@ final class JournalCoverage {
         return firstTerms.keySet();
     }
 
-    /** Returns the stretch of each journal that leads up to the election of this term. */
-    List<Witness> witnesses(long term) {
-        return stretches.stream()
+    /** Returns the span of each journal that leads up to the election of this term. */
+    List<JournalSpan> spans(long term) {
+        return spans.stream()
                 .map(byTerm -> Objects.requireNonNull(byTerm.ceilingEntry(term)).getValue())
                 .toList();
     }
@@ -94,10 +96,21 @@ final class JournalCoverage {
                                 && lastTerms.getOrDefault(voter, 0L) > number);
     }
 
+    /** Returns a leader's voters, or all known nodes if no journal has its configuration. */
+    Set<String> voters(Election election) {
+        Set<String> voters = voters(election.term());
+        if (voters.isEmpty()) {
+            voters.addAll(nodes());
+            voters.addAll(election.votes());
+            voters.add(election.leader());
+        }
+        return voters;
+    }
+
     /**
      * Returns the voters of the latest configuration known at the end of the term, in a new set.
      */
-    Set<String> voters(long number) {
+    private Set<String> voters(long number) {
         Map.Entry<Long, NodeEvent> changed = configurations.floorEntry(number);
         Set<String> voters = new TreeSet<>();
         if (changed != null) {

@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.text.Phrases;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,16 @@ public record LeaderChange(
     /** Returns true for an election, and false for the loss of a leader. */
     public boolean hasLeader() {
         return !leader.isEmpty();
+    }
+
+    /** Returns the new leader, or "none" if the cluster lost its leader. */
+    public String leaderText() {
+        return hasLeader() ? leader : "none";
+    }
+
+    /** Returns how long the cluster had no leader, such as "11 ms", or "-" if unknown. */
+    public String leaderlessText() {
+        return leaderlessMs == null ? "-" : Phrases.duration(leaderlessMs);
     }
 
     /** A refused vote, with the reason code from the journal event. */

@@ -1,13 +1,13 @@
 package io.raftctl.events.timeline;
 
-import static java.util.Objects.requireNonNull;
-
+import io.raftctl.events.timeline.NodeIntervals.Fault;
 import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import io.raftd.quorum.Voters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,13 +15,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out when a leader stopped leading a quorum, from its own journal and those of its voters.
+ * When and how a leader was lost. Elections, outages and the dashboard all use this one date.
+ *
+ * <p>A leader is lost as soon as its own journal ends its leadership, a voter finds that its
+ * process has exited, too few voters hear it, or those who promptly replace it stop hearing it. If
+ * the journals show none of these, the date is unknown.
  */
 final class LeaderLoss {
     /** A leader that wakes up steps down and records its pause within this time. */
     static final long WAKING_MS = 2000;
 
-    final LeaderChange former;
+    final Election former;
     final Set<String> voters;
 
     /** When each voter last heard from the leader, unless it has heard from it again. */
@@ -30,34 +34,38 @@ final class LeaderLoss {
     /** The last pause of each voter. */
     private final Map<String, NodeEvent> pauses = new HashMap<>();
 
-    private final Testimony testimony;
-    private final @Nullable LeaderChange next;
+    /** The voters whose last contact may be an old message, which they read as they woke up. */
+    private final Set<String> woken = new HashSet<>();
+
+    private final AlignedJournals journals;
+    private final @Nullable Election next;
+    private final @Nullable Long dateMs;
     private final List<NodeEvent> reports = new ArrayList<>();
     private @Nullable NodeEvent quorumLost;
     private @Nullable NodeEvent end;
     private @Nullable Long goneMs;
-    private @Nullable Long exactMs;
     private long aliveMs;
     private boolean removed;
 
     LeaderLoss(
-            LeaderChange former,
-            @Nullable LeaderChange next,
+            Election former,
+            @Nullable Election next,
             Set<String> voters,
-            Testimony testimony) {
+            AlignedJournals journals) {
         this.former = former;
         this.next = next;
         this.voters = voters;
-        this.testimony = testimony;
-        aliveMs = former.timeMs() - testimony.ahead(former.leader());
-        for (NodeEvent e : testimony.events()) {
+        this.journals = journals;
+        aliveMs = former.timeMs() - journals.ahead(former.leader());
+        for (NodeEvent e : journals.events()) {
             if (!e.node().equals(former.leader())) {
                 readVoter(e);
             } else if (end == null && e.term() == former.term()) {
                 readLeader(e);
             }
         }
-        settle();
+        pauses.forEach(this::allowForPause);
+        dateMs = date();
     }
 
     private void readLeader(NodeEvent e) {
@@ -81,29 +89,51 @@ final class LeaderLoss {
             return;
         }
         Long silentMs = e.silentMs();
-        boolean misses =
-                e.is(EventType.ELECTION_TIMEOUT) && (next == null || e.term() < next.term())
-                        || e.term() > former.term()
-                                && (e.is(EventType.VOTE_REQUESTED) || e.isGranted());
+        boolean misses = e.is(EventType.ELECTION_TIMEOUT)
+                        && (next == null || e.term() < next.term())
+                || e.term() > former.term() && (e.is(EventType.VOTE_REQUESTED) || e.isGranted());
         if (e.is(EventType.LEADER_CHANGED) && e.term() == former.term()) {
-            contacts.remove(e.node());
+            Long mistakenMs = contacts.remove(e.node());
+            goneMs = Objects.equals(goneMs, mistakenMs) ? null : goneMs;
         } else if (misses
                 && silentMs != null
                 && e.timeMs() - silentMs
-                        >= former.timeMs() - testimony.ahead(former.leader()) - WAKING_MS) {
+                        >= former.timeMs() - journals.ahead(former.leader()) - WAKING_MS) {
             contacts.put(e.node(), e.timeMs() - silentMs);
             goneMs = e.isLeaderGone() ? (Long) (e.timeMs() - silentMs) : goneMs;
         }
     }
 
-    /** Takes the earliest of the times by which the leader was certainly lost. */
-    private void settle() {
+    /** Returns the date of the loss, or null if the journals do not decide it. */
+    private @Nullable Long date() {
+        Long provenMs = earliestProof();
+        Long waitedMs = next == null ? null : next.waitedMs();
+        if (next == null
+                || waitedMs == null
+                || next.skipsLeaderSince(former)
+                || !isTransfer() && next.votes().stream().anyMatch(woken::contains)) {
+            return provenMs;
+        }
+        long heardMs = next.timeMs() - waitedMs;
+        // A leader that is told to stop leads on while it hands over, unless that takes long.
+        long graceMs = isTransfer() ? WAKING_MS : 0;
+        return provenMs != null && provenMs + graceMs < heardMs ? provenMs : (Long) heardMs;
+    }
+
+    /** Returns the earliest of the times by which the leader was certainly lost, or null. */
+    private @Nullable Long earliestProof() {
         List<Long> times = new ArrayList<>();
-        if (mayHavePaused()) {
-            aliveMs = Collections.max(contacts.values());
-        } else if (end != null && !end.is(EventType.STARTED)) {
-            times.add(afterLastContact(Objects.requireNonNullElse(pausedAt(), end.timeMs())));
-        } else if (end != null && (!reports.isEmpty() || testimony.reportedQuorumBefore(end))) {
+        if (end != null && !end.is(EventType.STARTED)) {
+            // A leader that hands over steps down only because its successor campaigns.
+            if (!mayHavePaused() && !(isTransfer() && "handed_over".equals(end.reason()))) {
+                long ownMs = Objects.requireNonNullElse(pausedAt(), end.timeMs());
+                times.add(afterLastContact(ownMs));
+                if (next != null && next.votes().contains(former.leader())) {
+                    // Its vote has aligned its clock, so any later contact was an old message.
+                    times.add(ownMs + AlignedJournals.SKEW_MS);
+                }
+            }
+        } else if (end != null && (!reports.isEmpty() || journals.reportedQuorumBefore(end))) {
             // The leader crashed. A voter that it still heard from has noticed when.
             List<String> silent = silentAt(Long.MAX_VALUE);
             contacts.entrySet().stream()
@@ -113,38 +143,42 @@ final class LeaderLoss {
                     .ifPresent(times::add);
         }
         if (goneMs != null) {
-            times.add(goneMs);
+            times.add(afterLastContact(goneMs));
         }
         contacts.values().stream()
                 .sorted()
                 .skip(voters.size() - Voters.majority(voters.size()))
                 .findFirst()
                 .ifPresent(times::add);
-        exactMs = times.stream().min(Long::compare).orElse(null);
+        return times.stream().min(Long::compare).orElse(null);
     }
 
     /**
-     * The leader's clock may be behind, but it still led when its successor's voters last heard it.
+     * Moves a time up to the last contact of the next leader's voters, in case a clock is behind.
      */
     private long afterLastContact(long leaderMs) {
         return next == null
                 ? leaderMs
                 : next.votes().stream()
                         .filter(contacts::containsKey)
-                        .map(this::earliestSent)
+                        .map(contacts::get)
                         .reduce(leaderMs, Math::max);
     }
 
-    /** What a voter reads as it wakes up may have waited for it since its pause began. */
-    private long earliestSent(String voter) {
-        long heardMs = requireNonNull(contacts.get(voter));
-        NodeEvent pause = pauses.get(voter);
-        return pause != null && heardMs <= pause.timeMs() + WAKING_MS
-                ? Math.min(heardMs, pause.timeMs() - pause.pausedMs())
-                : heardMs;
+    /** Moves a contact back to the start of a pause in which that message may have waited. */
+    private void allowForPause(String voter, NodeEvent pause) {
+        Long heardMs = contacts.get(voter);
+        long pausedMs = pause.timeMs() - pause.pausedMs();
+        if (heardMs != null && pausedMs < heardMs && heardMs <= pause.timeMs() + WAKING_MS) {
+            contacts.put(voter, pausedMs);
+            woken.add(voter);
+        }
     }
 
-    /** An older leader records no pause, but steps down long after its voters last heard it. */
+    /**
+     * Returns whether a 1.0.0 leader, which records no pause, stepped down long after it fell
+     * silent.
+     */
     private boolean mayHavePaused() {
         return reports.isEmpty()
                 && end != null
@@ -156,22 +190,47 @@ final class LeaderLoss {
     private @Nullable Long pausedAt() {
         return end == null || !end.is(EventType.STEPPED_DOWN)
                 ? null
-                : testimony
-                        .troubles(former.leader(), end.timeMs() - WAKING_MS, end.timeMs())
-                        .stream()
-                        .filter(trouble -> trouble.kind() == Kind.PAUSED)
-                        .map(Witness.Trouble::fromMs)
+                : journals.faults(former.leader(), end.timeMs() - WAKING_MS, end.timeMs()).stream()
+                        .filter(fault -> fault.kind() == Kind.PAUSED)
+                        .map(Fault::fromMs)
                         .findFirst()
                         .orElse(null);
     }
 
-    boolean isExact() {
-        return exactMs != null;
+    boolean isDated() {
+        return dateMs != null;
+    }
+
+    boolean isTransfer() {
+        return next != null && next.isTransfer();
     }
 
     /** Returns when the leader was lost, or else its last sign of life. */
     long timeMs() {
-        return exactMs != null ? exactMs : contacts.values().stream().reduce(aliveMs, Math::max);
+        if (dateMs != null) {
+            return dateMs;
+        }
+        return mayHavePaused()
+                ? Collections.max(contacts.values())
+                : contacts.values().stream().reduce(aliveMs, Math::max);
+    }
+
+    /** Returns the interval that this loss ends. */
+    Leadership leadership() {
+        boolean ended = next != null || isCertain() || !contacts.isEmpty();
+        String source = contacts.entrySet().stream()
+                .filter(contact -> contact.getValue() == timeMs())
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(former.leader());
+        return new Leadership(
+                former.leader(),
+                former.term(),
+                former.timeMs(),
+                ended ? (Long) timeMs() : null,
+                next != null ? next.leader() : source,
+                isDated(),
+                fate() != null && !isTransfer());
     }
 
     /** Returns when commits stopped. A leader outlives its quorum by an election timeout. */
@@ -180,13 +239,12 @@ final class LeaderLoss {
                 ? timeMs()
                 : Math.min(
                         timeMs(),
-                        afterLastContact(quorumLost.timeMs())
-                                - reports.get(0).electionTimeoutMs());
+                        afterLastContact(quorumLost.timeMs()) - reports.get(0).electionTimeoutMs());
     }
 
     /** Returns whether the leader's journal, or enough of the voters', shows the loss. */
     boolean isCertain() {
-        return isExact() || end != null;
+        return isDated() || end != null;
     }
 
     /** Returns the voters that have lost contact with the leader. */
@@ -203,7 +261,7 @@ final class LeaderLoss {
         if (end == null) {
             return goneMs != null
                     ? Kind.DOWN
-                    : contacts.isEmpty() || campaignedAtOnce() ? null : Kind.SILENT;
+                    : woken.containsAll(missedBy()) || campaignedAtOnce() ? null : Kind.SILENT;
         }
         if (end.is(EventType.STARTED)) {
             return Kind.DOWN;
@@ -217,10 +275,10 @@ final class LeaderLoss {
         return mayHavePaused() ? Kind.SILENT : null;
     }
 
-    /** A leader whose journal is missing still ran if it soon asked for pre-votes. */
+    /** Returns whether the leader soon asked for pre-votes, which shows that it still ran. */
     private boolean campaignedAtOnce() {
         long untilMs = timeMs() + 2 * WAKING_MS;
-        return testimony.events().stream()
+        return journals.events().stream()
                 .anyMatch(e -> e.term() > former.term()
                         && former.leader().equals(e.candidate())
                         && e.timeMs() <= untilMs);

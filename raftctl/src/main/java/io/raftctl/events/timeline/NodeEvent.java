@@ -208,6 +208,15 @@ public record NodeEvent(
         return numberOr("electionTimeoutMs", 0);
     }
 
+    long firstDropped() {
+        return numberOr("from", 0);
+    }
+
+    /** Returns the number of entries in a {@code log_truncated} event. */
+    long dropped() {
+        return numberOr("to", 0) - firstDropped() + 1;
+    }
+
     boolean namesFeatureLevel() {
         return number("maxFeatureLevel") != null;
     }
@@ -222,11 +231,13 @@ public record NodeEvent(
         return all;
     }
 
-    public @Nullable String text(String field) {
+    @Nullable
+    String text(String field) {
         return fields.get(field) instanceof String text ? text : null;
     }
 
-    public @Nullable Long number(String field) {
+    @Nullable
+    Long number(String field) {
         return fields.get(field) instanceof Long number ? number : null;
     }
 
@@ -236,10 +247,6 @@ public record NodeEvent(
 
     boolean flag(String field) {
         return Boolean.TRUE.equals(fields.get(field));
-    }
-
-    public boolean says(String field, String text) {
-        return text.equals(fields.get(field));
     }
 
     public List<String> texts(String field) {

@@ -1,7 +1,7 @@
 package io.raftctl.events.timeline;
 
+import io.raftctl.events.timeline.NodeIntervals.Fault;
 import io.raftctl.events.timeline.OutageFactor.Kind;
-import io.raftctl.events.timeline.Witness.Trouble;
 import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,32 +27,35 @@ final class Obstacles {
      */
     private static final long SETTLING_MS = 900;
 
+    /** The longest pause that a node does not record, plus the wait for its next campaign. */
+    private static final long BRIEF_MS = 4000;
+
     /**
-     * The troubles that explain a silence. After a vote, a node sends nothing until its fsync ends.
+     * The faults that explain a silence. After a vote, a node sends nothing until its fsync ends.
      */
     private static final Set<Kind> ABSENT = Set.of(
             Kind.DOWN, Kind.STOPPED, Kind.PAUSED, Kind.SILENT, Kind.DISK_STALLED, Kind.DAMAGED);
 
     private final LeaderLoss loss;
-    private final Testimony testimony;
+    private final AlignedJournals journals;
     private final long fromMs;
     private final long toMs;
     private final Set<OutageFactor> found = new LinkedHashSet<>();
     private final Set<OutageFactor> over = new LinkedHashSet<>();
     private final Map<String, Set<String>> apart = new TreeMap<>();
 
-    Obstacles(LeaderLoss loss, Testimony testimony, long toMs) {
+    Obstacles(LeaderLoss loss, AlignedJournals journals, long toMs) {
         this.loss = loss;
-        this.testimony = testimony;
+        this.journals = journals;
         this.fromMs = loss.timeMs();
         this.toMs = toMs;
         Kind fate = loss.fate();
         if (fate != null) {
             found.add(new OutageFactor(loss.former.leader(), fate));
         }
-        loss.voters.forEach(this::readTroubles);
+        loss.voters.forEach(this::readFaults);
         for (String voter : loss.silent()) {
-            unanswered(loss.former.leader(), voter, loss.lastCommitMs(), fromMs);
+            unanswered(loss.former.leader(), voter, loss.lastCommitMs(), dueAtLeaderMs());
         }
         readCampaigns();
         Set<String> explained = found.stream()
@@ -64,33 +67,34 @@ final class Obstacles {
     }
 
     /**
-     * A running voter without a leader soon records something, so a longer gap before a start
-     * counts.
+     * Adds the faults in a voter's own journal. A long gap before a start counts, because a running
+     * voter without a leader soon records something.
      */
-    private void readTroubles(String voter) {
-        for (Trouble trouble : testimony.troubles(voter, fromMs, toMs)) {
-            OutageFactor factor = new OutageFactor(
-                    voter, trouble.kind() == Kind.SILENT ? Kind.DOWN : trouble.kind());
-            if (trouble.kind() != Kind.SILENT
-                    && (loss.isExact() || trouble.toMs() <= toMs)
-                    && Math.min(toMs, trouble.toMs()) - Math.max(fromMs, trouble.fromMs())
+    private void readFaults(String voter) {
+        for (Fault fault : journals.faults(voter, fromMs, toMs)) {
+            OutageFactor factor =
+                    new OutageFactor(voter, fault.kind() == Kind.SILENT ? Kind.DOWN : fault.kind());
+            if (fault.kind() != Kind.SILENT
+                    && (loss.isDated() || fault.toMs() <= toMs)
+                    && Math.min(toMs, fault.toMs()) - Math.max(fromMs, fault.fromMs())
                             >= Outage.SHORTEST_MS) {
                 found.add(factor);
             }
-            if (trouble.toMs() <= toMs + (trouble.kind() == Kind.DOWN ? 0 : SETTLING_MS)
-                    && (found.contains(factor) || trouble.toMs() >= toMs - Outage.SHORTEST_MS)) {
+            if (fault.toMs() <= toMs + (fault.kind() == Kind.DOWN ? 0 : SETTLING_MS)
+                    && (found.contains(factor) || fault.toMs() >= toMs - Outage.SHORTEST_MS)) {
                 over.add(factor);
             }
         }
     }
 
     /**
-     * Between two recorded attempts, a journal has an answer from every voter that kept answering.
+     * Adds the voters that ignored a campaign. Between two recorded attempts, a journal has an
+     * answer from every voter that kept answering.
      */
     private void readCampaigns() {
         NodeEvent attempt = null;
         Set<String> missing = new TreeSet<>();
-        for (NodeEvent e : testimony.events()) {
+        for (NodeEvent e : journals.events()) {
             String voter = e.voter();
             if (e.timeMs() < fromMs
                     || e.timeMs() > toMs
@@ -118,23 +122,41 @@ final class Obstacles {
         }
     }
 
+    /** Returns by when the voters should have answered the leader's last heartbeat. */
+    private long dueAtLeaderMs() {
+        return Math.max(fromMs, loss.lastCommitMs() + SETTLING_MS);
+    }
+
     private void unanswered(String asker, String voter, long askedMs, long dueMs) {
         Kind absence = absence(voter, askedMs, dueMs);
-        if (absence != null) {
+        // A node that has just come back may have asked before it was connected.
+        boolean asked = absence(asker, askedMs, dueMs) == null;
+        if (absence != null && (asked || absence != Kind.SILENT)) {
             found.add(new OutageFactor(voter, absence));
-        } else if (absence(asker, askedMs, dueMs) == null) {
+        } else if (asked && !spokeSoon(asker, voter, askedMs)) {
             apart.computeIfAbsent(asker, node -> new TreeSet<>()).add(voter);
             apart.computeIfAbsent(voter, node -> new TreeSet<>()).add(asker);
         }
     }
 
-    /** Returns null if the node's journal shows that it ran. */
+    /**
+     * Returns whether one node answered the other soon after a silence. The journals then do not
+     * decide between the link and a pause that was too short to be recorded.
+     */
+    private boolean spokeSoon(String one, String other, long silentMs) {
+        return journals.events().stream()
+                .filter(e -> silentMs < e.timeMs() && e.timeMs() <= silentMs + BRIEF_MS)
+                .anyMatch(e -> one.equals(e.node()) && other.equals(e.voter())
+                        || other.equals(e.node()) && one.equals(e.voter()));
+    }
+
+    /** Returns why a node did not answer, or null if its journal shows that it ran. */
     private @Nullable Kind absence(String node, long askedMs, long dueMs) {
-        return testimony.troubles(node, askedMs - SETTLING_MS, dueMs).stream()
-                .map(Trouble::kind)
+        return journals.faults(node, askedMs - SETTLING_MS, dueMs).stream()
+                .map(Fault::kind)
                 .filter(ABSENT::contains)
                 .findFirst()
-                .orElse(testimony.covers(node, askedMs) ? null : Kind.SILENT);
+                .orElse(journals.covers(node, askedMs) ? null : Kind.SILENT);
     }
 
     /** Names as few nodes as it can, by taking the one with the most broken links in turn. */
@@ -170,17 +192,15 @@ final class Obstacles {
             // The leader gave way, as in a transfer, and these faults left it without a successor.
             return found.stream()
                     .filter(factor -> factor.kind() == Kind.CUT_OFF
-                            || testimony
-                                    .troubles(factor.node(), fromMs, fromMs + SETTLING_MS)
-                                    .stream()
-                                    .anyMatch(trouble -> trouble.kind() == factor.kind()))
+                            || journals.faults(factor.node(), fromMs, fromMs + SETTLING_MS).stream()
+                                    .anyMatch(fault -> fault.kind() == factor.kind()))
                     .toList();
         }
         List<String> earlier = loss.silentBefore();
         return loss.silent().stream()
                 .filter(voter -> !earlier.contains(voter))
                 .flatMap(voter -> {
-                    Kind absence = absence(voter, loss.lastCommitMs(), fromMs);
+                    Kind absence = absence(voter, loss.lastCommitMs(), dueAtLeaderMs());
                     return absence != null
                             ? Stream.of(new OutageFactor(voter, absence))
                             : found.stream()
@@ -196,7 +216,7 @@ final class Obstacles {
     }
 
     /** Returns the faults that had ended for the voters who elected the next leader. */
-    List<OutageFactor> overcome(LeaderChange next) {
+    List<OutageFactor> overcome(Election next) {
         List<OutageFactor> ended = new ArrayList<>(over);
         for (OutageFactor factor : found) {
             List<String> reached = factor.peers().stream()

@@ -1,6 +1,8 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.text.Phrases;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,9 @@ public record Outage(
         @Nullable End end) {
     /** Anything shorter is an ordinary change of leader, or a slow write. */
     static final long SHORTEST_MS = 3000;
+
+    /** An outage that begins within this time after another continues it. */
+    private static final long RESPITE_MS = 1000;
 
     /**
      * The end of an outage.
@@ -79,6 +84,27 @@ public record Outage(
         return end == null
                 || Objects.requireNonNullElse(end.durationMs, Math.abs(end.timeMs - timeMs))
                         >= SHORTEST_MS;
+    }
+
+    /** Joins the outages that continue one another, and returns the notable ones. */
+    static List<Outage> listed(List<Outage> all) {
+        Deque<Outage> joined = new ArrayDeque<>();
+        for (Outage outage : all) {
+            End end = joined.isEmpty() ? null : joined.getLast().end;
+            // An outage of unknown length may have begun long after the time that it shows.
+            Long ms = outage.durationMs();
+            if (end == null
+                    || ms == null
+                    || Math.abs(outage.timeMs - end.timeMs) > RESPITE_MS
+                    || !outage.isNotable()) {
+                joined.add(outage);
+            } else {
+                long moreMs = outage.timeMs - end.timeMs + ms;
+                Long totalMs = end.durationMs == null ? null : (Long) (end.durationMs + moreMs);
+                joined.add(joined.removeLast().followedBy(outage, totalMs));
+            }
+        }
+        return joined.stream().filter(Outage::isNotable).toList();
     }
 
     /** Returns this outage and its continuation as one, which lasted {@code totalMs}. */

@@ -3,149 +3,136 @@ package io.raftctl.events.timeline;
 import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from a leader's journal the outages in which it stayed the leader. */
+/** The intervals in which a leader stayed but could not commit, according to its own journal. */
 final class Stalls {
+    private final List<Report> reports = new ArrayList<>();
     private final List<Outage> ended = new ArrayList<>();
-    private List<OutageFactor> faults = List.of();
     private @Nullable Outage open;
-    private @Nullable NodeEvent lastReport;
 
-    Stalls(TermEvents term, String leader) {
-        boolean reports = term.ofLeader(EventType.QUORUM_CHANGED) != null;
+    /** What the leader knew of its quorum, from this event on. */
+    private record Report(NodeEvent event, boolean commits, List<OutageFactor> faults) {
+        long blockedSinceMs() {
+            return event.timeMs() - Objects.requireNonNullElse(event.blockedMs(), 0L);
+        }
+    }
+
+    Stalls(Election election) {
+        read(election.events(), election.leader());
+        int first = 0;
+        for (int i = 0; i < reports.size(); i++) {
+            if (reports.get(i).commits) {
+                if (first < i) {
+                    ended.add(stall(first, i));
+                }
+                first = i + 1;
+            }
+        }
+        if (first < reports.size()) {
+            open = stall(first, reports.size());
+        }
+        ended.sort(Comparator.comparingLong(Outage::timeMs));
+    }
+
+    private void read(TermEvents term, String leader) {
+        boolean reportsQuorum = term.ofLeader(EventType.QUORUM_CHANGED) != null;
         NodeEvent resigned = term.ofLeader(EventType.STEPPED_DOWN);
-        List<NodeEvent> leading = term.all(e -> e.node().equals(leader)).stream()
-                .takeWhile(e -> !e.is(EventType.STEPPED_DOWN) && !e.is(EventType.STARTED))
-                .toList();
-        for (NodeEvent e : leading) {
-            if (e.is(EventType.QUORUM_CHANGED)) {
-                read(e, e.commits(), e.blockedMs(), e.voterFaults());
-            } else if (!reports && "no_space".equals(e.storageFault())) {
-                // An older leader reports only its own disk.
+        for (NodeEvent e : term.all(each -> each.node().equals(leader))) {
+            if (e.is(EventType.STEPPED_DOWN) || e.is(EventType.STARTED)) {
+                break;
+            } else if (e.is(EventType.QUORUM_CHANGED)) {
+                reports.add(new Report(e, e.commits(), e.voterFaults()));
+            } else if (!reportsQuorum && "no_space".equals(e.storageFault())) {
+                // A leader of release 1.0.0 reports only its own disk.
                 boolean room = e.is(EventType.STORAGE_RECOVERED);
-                read(
-                        e,
-                        room,
-                        open == null ? 0 : e.timeMs() - open.timeMs(),
-                        room ? List.of() : List.of(new OutageFactor(leader, Kind.DISK_FULL)));
+                OutageFactor full = new OutageFactor(leader, Kind.DISK_FULL);
+                reports.add(new Report(e, room, room ? List.of() : List.of(full)));
             } else if (e.is(EventType.PAUSED)
-                    && open == null
+                    && (reports.isEmpty() || reports.get(reports.size() - 1).commits)
                     && (resigned == null
                             || resigned.timeMs() - e.timeMs() > LeaderLoss.WAKING_MS)) {
-                long ms = e.pausedMs();
                 List<OutageFactor> pause = List.of(new OutageFactor(leader, Kind.PAUSED));
-                ended.add(new Outage(
-                        e.timeMs() - ms,
-                        e.term(),
-                        pause,
-                        faults,
-                        new Outage.End(e.timeMs(), e.term(), ms, pause)));
+                List<OutageFactor> others = faultsBefore(reports.size());
+                Outage.End end = new Outage.End(e.timeMs(), e.term(), e.pausedMs(), pause);
+                ended.add(new Outage(e.timeMs() - e.pausedMs(), e.term(), pause, others, end));
             }
         }
     }
 
-    private void read(
-            NodeEvent report, boolean commits, @Nullable Long blockedMs, List<OutageFactor> now) {
-        if (!commits) {
-            Outage soFar = open != null
-                    ? open
-                    : new Outage(
-                            report.timeMs() - Objects.requireNonNullElse(blockedMs, 0L),
-                            report.term(),
-                            List.of(),
-                            List.of(),
-                            null);
-            List<OutageFactor> began = soFar.began();
+    private List<OutageFactor> faultsBefore(int report) {
+        return report == 0 ? List.of() : reports.get(report - 1).faults;
+    }
+
+    /** Returns the stall from the report at {@code first} to the one at {@code end}, if any. */
+    private Outage stall(int first, int end) {
+        List<OutageFactor> began = List.of();
+        List<OutageFactor> all = new ArrayList<>();
+        for (int i = first; i < end; i++) {
+            List<OutageFactor> faults = reports.get(i).faults;
             if (began.isEmpty()) {
-                began = faults.containsAll(now) ? now : without(now, faults);
+                List<OutageFactor> added = without(faults, faultsBefore(i));
+                began = added.isEmpty() ? faults : added;
             }
-            open = new Outage(
-                    soFar.timeMs(),
-                    soFar.term(),
-                    sharpened(began, now),
-                    sharpened(
-                            Stream.concat(soFar.prolonged().stream(), now.stream())
-                                    .toList(),
-                            now),
-                    null);
-        } else if (open != null) {
-            ended.add(new Outage(
-                    open.timeMs(),
-                    open.term(),
-                    open.began(),
-                    open.prolonged(),
-                    new Outage.End(
-                            report.timeMs(),
-                            report.term(),
-                            blockedMs,
-                            without(
-                                    Stream.concat(open.began().stream(), open.prolonged().stream())
-                                            .toList(),
-                                    now))));
-            open = null;
-        } else if (!ended.isEmpty()
-                && lastReport != null
-                && lastReport.blockedMs() != null) {
-            completeLast(without(faults, now));
+            all.addAll(faults);
         }
-        faults = now;
-        lastReport = report;
+        all.addAll(0, began);
+        List<OutageFactor> named = precise(all, all);
+        Report start = reports.get(first);
+        return new Outage(
+                start.blockedSinceMs(),
+                start.event.term(),
+                precise(began, all),
+                named,
+                end < reports.size() ? end(start, end, named) : null);
     }
 
-    /** Commits can resume just before the leader learns which fault has ended. */
-    private void completeLast(List<OutageFactor> over) {
-        Outage last = ended.get(ended.size() - 1);
-        Outage.End end = Objects.requireNonNull(last.end());
-        if (end.by().isEmpty()) {
-            ended.set(
-                    ended.size() - 1,
-                    new Outage(
-                            last.timeMs(),
-                            last.term(),
-                            last.began(),
-                            last.prolonged(),
-                            new Outage.End(end.timeMs(), end.term(), end.durationMs(), over)));
+    private Outage.End end(Report start, int end, List<OutageFactor> faults) {
+        Report resumed = reports.get(end);
+        List<OutageFactor> over = without(faults, resumed.faults);
+        if (over.isEmpty() && end + 1 < reports.size() && reports.get(end + 1).commits) {
+            // Commits can resume just before the leader learns which fault has ended.
+            over = without(resumed.faults, reports.get(end + 1).faults);
         }
+        NodeEvent e = resumed.event;
+        long ms = Objects.requireNonNullElse(e.blockedMs(), e.timeMs() - start.blockedSinceMs());
+        return new Outage.End(e.timeMs(), e.term(), ms, over);
     }
 
-    /** A leader may see that a voter stores nothing before it learns that its disk has stalled. */
-    private static List<OutageFactor> sharpened(
-            List<OutageFactor> factors, List<OutageFactor> now) {
+    /** Names the stalled disk of a voter that at first only seemed to be behind. */
+    private static List<OutageFactor> precise(List<OutageFactor> factors, List<OutageFactor> all) {
         return factors.stream()
                 .map(factor -> {
                     OutageFactor disk = new OutageFactor(factor.node(), Kind.DISK_STALLED);
-                    return factor.kind() == Kind.BEHIND && now.contains(disk) ? disk : factor;
+                    return factor.kind() == Kind.BEHIND && all.contains(disk) ? disk : factor;
                 })
+                .distinct()
                 .toList();
     }
 
-    private static List<OutageFactor> without(
-            List<OutageFactor> factors, List<OutageFactor> others) {
-        return factors.stream().filter(factor -> !others.contains(factor)).toList();
+    private static List<OutageFactor> without(List<OutageFactor> all, List<OutageFactor> others) {
+        return all.stream().filter(factor -> !others.contains(factor)).toList();
     }
 
     List<Outage> ended() {
         return ended;
     }
 
-    /** Returns the outage that the leader did not see the end of, or null. */
+    /** Returns the stall that the leader did not see the end of, or null. */
     @Nullable
     Outage open() {
         return open;
     }
 
-    /** Returns the time from the start of the open outage to {@code endMs}, or null if unknown. */
+    /** Returns the time from the start of the open stall to {@code endMs}, or null if unknown. */
     @Nullable
-    Long openUntil(long endMs, Testimony testimony) {
-        return lastReport == null || !testimony.has(lastReport)
-                ? null
-                : (Long) (endMs
-                        + testimony.ahead(lastReport.node())
-                        - lastReport.timeMs()
-                        + lastReport.numberOr("blockedMs", 0));
+    Long openUntil(long endMs, AlignedJournals journals) {
+        Report last = reports.get(reports.size() - 1);
+        return journals.has(last.event)
+                ? (Long) (endMs + journals.ahead(last.event.node()) - last.blockedSinceMs())
+                : null;
     }
 }

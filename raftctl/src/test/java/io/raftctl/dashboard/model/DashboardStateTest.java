@@ -70,7 +70,8 @@ class DashboardStateTest {
         NodeState stale = state.nodes().get(1);
         assertThat(stale.ageMs(state.nowMs())).isEqualTo(8000);
         assertThat(stale.status()).isNull();
-        assertThat(state.outages().silences()).containsExactly(new Outages.Silence("n2", 1000));
+        assertThat(state.observations().silences())
+                .containsExactly(new Observations.Silence("n2", 1000));
         assertThat(stale.view().error()).isEqualTo("refused");
         assertThat(state.nodes().get(2).ageMs(state.nowMs())).isNull();
         assertThat(state.isSilent()).isFalse();

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,5 +107,28 @@ class LanesAndChartsTest {
         cluster.change("n1", s -> s.addRoundTripsBuilder().setNode("n2").setUs(420));
         assertThat(screen.on(cluster.poll()).type("3").text())
                 .containsPattern("n1 +· +● 0.42ms +● - ");
+    }
+
+    @Test
+    void outageLeavesTheLabelsOfTheAxis() {
+        cluster.elect().pass(60_000).event("n1", "paused", 3, "pausedMs", 40_000);
+        assertThat(screen.on(cluster.poll()).type("2").text()).containsPattern("━-30s━+-15s━+now");
+    }
+
+    @Test
+    void healingOfASplitIsOneEvent() {
+        cluster.event("n2", "leader_elected", 2, "leader", "n2")
+                .pass(9000)
+                .event("n2", "stepped_down", 2, "reason", "quorum_lost")
+                .event("n1", "leader_elected", 3, "leader", "n1")
+                .pass(12_000)
+                .event("n2", "leader_changed", 3, "leader", "n1");
+        screen.on(cluster.poll());
+        screen.on(cluster.event("n2", "log_truncated", 3, "from", 10, "to", 100).poll());
+        for (String view : List.of("1", "5")) {
+            assertThat(screen.type(view).text())
+                    .containsPattern("split healed:? +n2 stepped down, and dropped 91 entries")
+                    .doesNotContain("index 10 to 100");
+        }
     }
 }

@@ -216,7 +216,20 @@ final class PollFixture {
         event("n3", "election_timeout", 2, "leader", "n2", "silentMs", 1320);
         event("n3", "prevote_requested", 3, "lastIndex", 118, "lastTerm", 2);
         event("n1", "election_timeout", 2, "leader", "n2", "silentMs", 1411);
-        event("n1", "vote_requested", 3, "candidate", "n1", "lastIndex", 119, "lastTerm", 2);
+        event(
+                "n1",
+                "vote_requested",
+                3,
+                "candidate",
+                "n1",
+                "lastIndex",
+                119,
+                "lastTerm",
+                2,
+                "leader",
+                "n2",
+                "silentMs",
+                1412);
         vote("n3", "n1", 3, null);
         vote("n1", "n3", 3, "log_behind");
         event(

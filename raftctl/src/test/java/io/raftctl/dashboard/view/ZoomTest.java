@@ -3,6 +3,7 @@ package io.raftctl.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.Outage;
 import java.time.Duration;
 import java.util.List;
@@ -46,12 +47,11 @@ class ZoomTest {
                 null,
                 List.of(),
                 List.of(),
-                List.of(),
-                List.of(outages),
+                new ElectionHistory(List.of(), List.of(), List.of(outages), List.of()),
                 List.of(),
                 Map.of(),
                 null,
-                none.outages(),
+                none.observations(),
                 none.locks(),
                 none.activities());
     }

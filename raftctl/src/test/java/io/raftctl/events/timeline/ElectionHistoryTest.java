@@ -112,12 +112,12 @@ class ElectionHistoryTest {
 
     /** n1 was down during the election, and only n1's journal is available. */
     @Test
-    void explainsRestartFromFormerLeadersJournalAlone() {
+    void restartThatMayHaveFollowedTheElectionIsNoCause() {
         JournalFixture journals = killed().event("n1", "started", 1).follows("n1", "n2", 2);
         LeaderChange change = last(journals.of("n1"));
-        assertThat(change.cause()).isEqualTo(Cause.RESTART);
+        assertThat(change.cause()).isEqualTo(Cause.UNKNOWN);
         assertThat(change.sentence())
-                .isEqualTo("n2 won term 2 (votes unknown), around the time when n1 was restarted");
+                .isEqualTo("n2 won term 2 (votes unknown), for an unknown reason");
     }
 
     /** Records that n1 learns from the Raft log about an election that n1 missed. */
@@ -217,8 +217,7 @@ class ElectionHistoryTest {
                 .follows("n1", "n2", 2);
         LeaderChange change = last(journals.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.UNKNOWN);
-        assertThat(change.sentence())
-                .endsWith(", around the time when n1 lost its quorum or was frozen");
+        assertThat(change.sentence()).endsWith(", for an unknown reason");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ final class JournalFixture {
     private final List<NodeEvent> all = new ArrayList<>();
     private final Map<String, Long> seqs = new HashMap<>();
     private final Map<String, Long> skews = new HashMap<>();
+    private final Map<String, NodeEvent> timeouts = new HashMap<>();
     private long now = 1_000_000;
 
     /** Sets the node's clock ahead by {@code ms} for all later events. */
@@ -44,11 +46,24 @@ final class JournalFixture {
     }
 
     JournalFixture silence(String node, long term, @Nullable String leader, long ms) {
-        return event(node, "election_timeout", term, "leader", leader, "silentMs", ms);
+        event(node, "election_timeout", term, "leader", leader, "silentMs", ms);
+        timeouts.put(node, all.get(all.size() - 1));
+        return this;
     }
 
+    /** Records a vote request, which repeats the silence of the timeout that led to it. */
     JournalFixture campaigns(String node, long term, boolean transfer) {
-        return event(node, "vote_requested", term, "candidate", node, "transfer", transfer);
+        List<@Nullable Object> fields =
+                new ArrayList<>(List.of("candidate", node, "transfer", transfer));
+        NodeEvent timeout = timeouts.remove(node);
+        if (timeout != null) {
+            long silentMs = Objects.requireNonNull(timeout.silentMs())
+                    + now
+                    + skews.getOrDefault(node, 0L)
+                    - timeout.timeMs();
+            fields.addAll(Arrays.asList("leader", timeout.leader(), "silentMs", silentMs));
+        }
+        return event(node, "vote_requested", term, fields.toArray());
     }
 
     /**

@@ -15,10 +15,9 @@ class OutageTest {
     private final JournalFixture journals = new JournalFixture().firstTerm().pause(600_000);
 
     private static List<String> stories(List<NodeEvent> events) {
-        return new ElectionHistory(events)
-                .outages().stream()
-                        .map(outage -> String.join(" | ", outage.story().values()))
-                        .toList();
+        return ElectionHistory.read(events).outages().stream()
+                .map(outage -> String.join(" | ", outage.story().values()))
+                .toList();
     }
 
     private JournalFixture leaderExits() {
@@ -62,7 +61,7 @@ class OutageTest {
 
         assertThat(stories(journals.all()))
                 .containsExactly("30 s | n1 was down | n1 was started; n1 was elected");
-        assertThat(ElectionHistory.withLosses(journals.all()))
+        assertThat(ElectionHistory.read(journals.all()).changes())
                 .extracting(LeaderChange::why)
                 .containsExactly("first election", "n1 failed: no quorum", "n1 came back");
         assertThat(ElectionHistory.of(journals.all()).get(1).cause())
@@ -174,7 +173,7 @@ class OutageTest {
         assertThat(stories(journals.all()))
                 .singleElement()
                 .asString()
-                .startsWith("12 s | n2 was paused; n3 was paused");
+                .startsWith("13 s | n2 was paused; n3 was paused");
     }
 
     @Test
@@ -294,5 +293,59 @@ class OutageTest {
                 .asString()
                 .startsWith("unknown | unknown |");
         assertThat(ElectionHistory.of(journals.of("n1")).get(1).leaderlessMs()).isNull();
+    }
+
+    @Test
+    void linkIsNotBlamedForWhatMayHaveBeenAShortPause() {
+        stepsDown().pause(1500).event("n1", "prevote", 2, "candidate", "n1", "voter", "n2");
+        journals.silence("n2", 1, "n1", 2500)
+                .pause(8500)
+                .event("n3", "paused", 1, "pausedMs", 11_000);
+        elect("n1", "n3");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("10 s | n3 was paused | n3 ran again; n1 was elected");
+    }
+
+    @Test
+    void oldMessageDoesNotHideThePauseOfALeaderWhoseClockIsAligned() {
+        reports(true, null, "silent").silence("n3", 1, "n1", 4000);
+        stepsDown().event("n1", "paused", 1, "pausedMs", 12_000);
+        elect("n3", "n1");
+
+        assertThat(stories(journals.all()))
+                .singleElement()
+                .asString()
+                .startsWith("11 s | n1 was paused");
+    }
+
+    @Test
+    void leaderThatIsHeardAgainHadNotExited() {
+        leaderExits().follows("n3", "n1", 1);
+
+        assertThat(stories(journals.all())).isEmpty();
+    }
+
+    @Test
+    void skewedVoterDoesNotHideTheJournalOfALeaderThatFollowedInTime() {
+        stepsDown().skew("n3", 90_000).pause(10_000);
+        elect("n2", "n3");
+        journals.follows("n1", "n2", 2);
+
+        assertThat(stories(journals.all())).singleElement().asString().startsWith("10 s |");
+    }
+
+    @Test
+    void pausedVotersNeitherHideAnOutageNorBlameALeaderWithoutJournal() {
+        journals.event("n2", "paused", 1, "pausedMs", 11_000)
+                .event("n3", "paused", 1, "pausedMs", 11_000)
+                .pause(1000);
+        journals.silence("n2", 1, "n1", 1000).silence("n3", 1, "n1", 1000);
+        elect("n2", "n3");
+
+        assertThat(stories(journals.of("n2", "n3")))
+                .singleElement()
+                .asString()
+                .startsWith("12 s | n2 was paused; n3 was paused |");
     }
 }

@@ -6,16 +6,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the short description of a leader change, including the time without a leader. */
-class LeaderChangeTextTest {
+class LeaderChangeTest {
     private final JournalFixture journals = new JournalFixture().firstTerm();
 
     private List<String> rows() {
-        return ElectionHistory.withLosses(journals.all()).stream()
+        return ElectionHistory.read(journals.all()).changes().stream()
                 .map(change -> String.join(
-                        ", ",
-                        LeaderChangeText.leader(change),
-                        LeaderChangeText.why(change),
-                        LeaderChangeText.leaderless(change)))
+                        ", ", change.leaderText(), change.why(), change.leaderlessText()))
                 .toList();
     }
 
@@ -63,5 +60,13 @@ class LeaderChangeTextTest {
         campaign(1000).wins("n2", 2, 2, "n2", "n3");
         loseQuorum();
         assertThat(rows()).hasSize(2);
+    }
+
+    @Test
+    void transferFromAnUnknownLeaderIsNotDatedFromAnEarlierLoss() {
+        journals.event("n1", "stopping", 1).pause(60_000).event("n1", "started", 1);
+        journals.learns("n1", "n2", 5, 1000, "transfer", true);
+        assertThat(rows()).endsWith("n2, the previous leader handed over, 213 ms");
+        assertThat(ElectionHistory.read(journals.all()).outages()).isEmpty();
     }
 }

@@ -1,6 +1,6 @@
 package io.raftctl.events.timeline;
 
-import io.raftctl.events.timeline.Witness.Trouble;
+import io.raftctl.events.timeline.NodeIntervals.Fault;
 import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,48 +13,49 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the journals say about the time between one leader and the next, on the next one's clock.
+ * The journals from one election to the next, with all times on the clock of the next winner.
  *
  * <p>A node that voted for the winner did so just before the election, which sets its clock. Any
  * other node's clock is taken as it is, and its journal is left out if there is a sign of skew.
  */
-final class Testimony {
-    private static final long SKEW_MS = 1000;
+final class AlignedJournals {
+    /** Clocks that differ by no more than this count as equal. */
+    static final long SKEW_MS = 1000;
 
-    private final Map<String, Witness> witnesses = new TreeMap<>();
+    private final Map<String, JournalSpan> spans = new TreeMap<>();
     private final Map<String, Long> aheadMs = new HashMap<>();
     private final List<NodeEvent> events = new ArrayList<>();
 
     /**
-     * Collects the testimony.
+     * Aligns the journals.
      *
      * @param terms the terms from that of the former leader to that of the next
      * @param next null if no later leader is known
      */
-    Testimony(
+    AlignedJournals(
             JournalCoverage coverage,
             NavigableMap<Long, TermEvents> terms,
-            @Nullable LeaderChange next) {
-        for (Witness witness : coverage.witnesses(next == null ? Long.MAX_VALUE : next.term())) {
-            witnesses.put(witness.node, witness);
+            @Nullable Election next) {
+        for (JournalSpan span : coverage.spans(next == null ? Long.MAX_VALUE : next.term())) {
+            spans.put(span.node, span);
         }
         if (next != null) {
-            align(next, terms.lastEntry().getValue());
+            align(next);
         }
         for (TermEvents term : terms.values()) {
             // A node may learn of an election long after its term.
             for (NodeEvent e :
                     term.all(each -> has(each) && !each.is(EventType.ELECTION_LEARNED))) {
-                events.add(e.at(e.timeMs() - ahead(e.node())));
+                events.add(e.at(timeMs(e)));
             }
         }
         events.sort(Comparator.comparing(NodeEvent::node).thenComparingLong(NodeEvent::seq));
     }
 
-    private void align(LeaderChange next, TermEvents term) {
+    private void align(Election next) {
         long votingMs = Objects.requireNonNullElse(next.electionMs(), 0L);
         aheadMs.put(next.leader(), 0L);
-        for (NodeEvent vote : term.votes(next.leader())) {
+        for (NodeEvent vote : next.events().votes(next.leader())) {
             if (has(vote)
                     && vote.node().equals(vote.voter())
                     && next.votes().contains(vote.node())) {
@@ -64,19 +65,21 @@ final class Testimony {
             }
         }
         boolean skewed = aheadMs.values().stream().anyMatch(ms -> Math.abs(ms) > SKEW_MS);
-        witnesses
-                .values()
-                .removeIf(witness -> !aheadMs.containsKey(witness.node)
-                        && (skewed || isDoubtful(witness, next)));
+        spans.values()
+                .removeIf(
+                        span -> !aheadMs.containsKey(span.node) && isDoubtful(span, next, skewed));
     }
 
-    private static boolean isDoubtful(Witness witness, LeaderChange next) {
-        Map.Entry<Long, Long> earlier = witness.followed().lowerEntry(next.term());
-        Map.Entry<Long, Long> later = witness.followed().ceilingEntry(next.term());
+    /** Returns whether a clock may be off. One that shows the election in time is not. */
+    private static boolean isDoubtful(JournalSpan span, Election next, boolean skewed) {
+        Map.Entry<Long, Long> earlier = span.followed().lowerEntry(next.term());
+        Map.Entry<Long, Long> later = span.followed().ceilingEntry(next.term());
         if (later != null && later.getValue() <= next.timeMs() + SKEW_MS) {
             return later.getValue() < next.timeMs() - SKEW_MS;
         }
-        return witness.jumped || earlier != null && earlier.getValue() > next.timeMs() + SKEW_MS;
+        return skewed
+                || span.jumped
+                || earlier != null && earlier.getValue() > next.timeMs() + SKEW_MS;
     }
 
     /** Returns how far the node's clock is ahead. */
@@ -84,10 +87,14 @@ final class Testimony {
         return aheadMs.getOrDefault(node, 0L);
     }
 
+    long timeMs(NodeEvent e) {
+        return e.timeMs() - ahead(e.node());
+    }
+
     /** Returns whether the time of this event can be trusted. */
     boolean has(NodeEvent e) {
-        Witness witness = witnesses.get(e.node());
-        return witness != null && witness.has(e);
+        JournalSpan span = spans.get(e.node());
+        return span != null && span.has(e);
     }
 
     /** Returns the trusted events with their corrected times, one journal after another. */
@@ -96,22 +103,22 @@ final class Testimony {
     }
 
     boolean reportedQuorumBefore(NodeEvent e) {
-        Witness witness = witnesses.get(e.node());
-        return witness != null && witness.reportedQuorumBefore(e);
+        JournalSpan span = spans.get(e.node());
+        return span != null && span.reportedQuorumBefore(e);
     }
 
     boolean covers(String node, long timeMs) {
-        Witness witness = witnesses.get(node);
-        return witness != null && witness.covers(timeMs + ahead(node));
+        JournalSpan span = spans.get(node);
+        return span != null && span.covers(timeMs + ahead(node));
     }
 
-    List<Trouble> troubles(String node, long fromMs, long toMs) {
-        Witness witness = witnesses.get(node);
+    List<Fault> faults(String node, long fromMs, long toMs) {
+        JournalSpan span = spans.get(node);
         long ms = ahead(node);
-        return witness == null
+        return span == null
                 ? List.of()
-                : witness.troubles(fromMs + ms, toMs + ms).stream()
-                        .map(each -> new Trouble(
+                : span.intervals.faults(fromMs + ms, toMs + ms).stream()
+                        .map(each -> new Fault(
                                 each.kind(),
                                 each.fromMs() - ms,
                                 each.toMs() == Long.MAX_VALUE ? each.toMs() : each.toMs() - ms))

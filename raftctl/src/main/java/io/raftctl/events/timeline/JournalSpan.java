@@ -1,0 +1,111 @@
+package io.raftctl.events.timeline;
+
+import io.raftd.names.EventType;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** A part of one node's journal in which its clock did not jump and no event was dropped. */
+final class JournalSpan {
+    /** The events within this time of a {@code clock_jumped} event are already on the new clock. */
+    private static final long JUMP_NOTICE_MS = 1000;
+
+    final String node;
+    final NodeIntervals intervals;
+    /** Whether this span follows a jump of the clock. */
+    final boolean jumped;
+
+    private final List<NodeEvent> events;
+    private final NavigableMap<Long, Long> followed = new TreeMap<>();
+    private final NavigableMap<Long, NodeEvent> starts = new TreeMap<>();
+    private long memberSinceMs = Long.MAX_VALUE;
+
+    /** Whether a voter and a learner have shared the node's id, from each time on. */
+    private final NavigableMap<Long, Boolean> sharesId = new TreeMap<>();
+
+    private JournalSpan(List<NodeEvent> events, boolean jumped) {
+        this.events = events;
+        this.jumped = jumped;
+        node = events.get(0).node();
+        intervals = new NodeIntervals(events);
+        events.forEach(this::read);
+    }
+
+    /** Cuts one node's journal, in the order of its sequence numbers, into spans. */
+    static List<JournalSpan> of(List<NodeEvent> journal) {
+        List<JournalSpan> spans = new ArrayList<>();
+        int from = 0;
+        boolean jumped = false;
+        for (int i = 1; i < journal.size(); i++) {
+            NodeEvent e = journal.get(i);
+            boolean jumps = e.is(EventType.CLOCK_JUMPED)
+                    || e.timeMs() < journal.get(i - 1).timeMs() - JUMP_NOTICE_MS;
+            int cut = i;
+            while (jumps
+                    && cut > from
+                    && Math.abs(e.timeMs() - journal.get(cut - 1).timeMs()) <= JUMP_NOTICE_MS) {
+                cut--;
+            }
+            if (cut > from && (jumps || e.is(EventType.EVENTS_DROPPED))) {
+                spans.add(new JournalSpan(journal.subList(from, cut), jumped));
+                from = cut;
+                jumped = jumps;
+            }
+        }
+        spans.add(new JournalSpan(journal.subList(from, journal.size()), jumped));
+        return spans;
+    }
+
+    private void read(NodeEvent e) {
+        if (e.term() > 0 || e.is(EventType.CONFIG_CHANGED)) {
+            memberSinceMs = Math.min(memberSinceMs, e.timeMs());
+        }
+        if (e.is(EventType.CONFIG_CHANGED)) {
+            sharesId.put(e.timeMs(), e.voters().contains(node) && e.learners().contains(node));
+        }
+        if (e.is(EventType.STARTED)) {
+            starts.put(e.seq(), e);
+        }
+        if ((e.is(EventType.LEADER_CHANGED) || e.is(EventType.LEADER_ELECTED))
+                && e.leader() != null) {
+            followed.putIfAbsent(e.term(), e.timeMs());
+        }
+    }
+
+    /** Returns whether the event belongs to this span. */
+    boolean has(NodeEvent e) {
+        return e.node().equals(node) && events.get(0).seq() <= e.seq() && e.seq() <= last().seq();
+    }
+
+    /**
+     * Returns whether the span has events from before and from after this time. The journal of a
+     * learner says nothing about the voter that it is to replace.
+     */
+    boolean covers(long timeMs) {
+        Map.Entry<Long, Boolean> shared = sharesId.floorEntry(timeMs);
+        return memberSinceMs <= timeMs
+                && timeMs <= last().timeMs()
+                && (shared == null || !shared.getValue());
+    }
+
+    /**
+     * Returns whether the process that ran before this event would record {@code quorum_changed} as
+     * a leader. The releases that do so also name their feature level when they start.
+     */
+    boolean reportedQuorumBefore(NodeEvent e) {
+        Map.Entry<Long, NodeEvent> start = starts.lowerEntry(e.seq());
+        return start != null && start.getValue().namesFeatureLevel();
+    }
+
+    private NodeEvent last() {
+        return events.get(events.size() - 1);
+    }
+
+    /** Returns when the node first knew the leader, by term. */
+    NavigableMap<Long, Long> followed() {
+        return followed;
+    }
+}
