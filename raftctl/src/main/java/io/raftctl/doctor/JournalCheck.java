@@ -11,6 +11,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

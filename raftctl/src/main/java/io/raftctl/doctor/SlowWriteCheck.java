@@ -8,6 +8,7 @@ import io.raftd.names.EventType;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

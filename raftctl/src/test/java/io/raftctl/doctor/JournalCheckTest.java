@@ -20,7 +20,11 @@ class JournalCheckTest {
             String old = i % 2 == 0 ? "n2" : "n1";
             String next = i % 2 == 0 ? "n1" : "n2";
             fixture.event(
-                    next, agoMs, i, "election_timeout", Map.of("leader", old, "silentMs", 1400L));
+                    next,
+                    agoMs,
+                    i + 1L,
+                    "vote_requested",
+                    Map.of("leader", old, "silentMs", 1400L));
             fixture.event(
                     next,
                     agoMs,

@@ -3,7 +3,6 @@ package io.raftctl.dashboard.popup;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.output.Text;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
@@ -129,7 +128,6 @@ public final class TransferForm extends ActionForm {
                 ? List.of(summary)
                 : List.of(
                         summary,
-                        PopupLine.detail(
-                                "No leader for " + LeaderChangeText.leaderless(change) + "."));
+                        PopupLine.detail("No leader for " + change.leaderlessText() + "."));
     }
 }
