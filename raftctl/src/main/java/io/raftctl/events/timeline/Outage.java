@@ -91,16 +91,16 @@ public record Outage(
         Deque<Outage> joined = new ArrayDeque<>();
         for (Outage outage : all) {
             End end = joined.isEmpty() ? null : joined.getLast().end;
-            // An outage of unknown length may have begun long after the time that it shows.
+            // An outage of unknown length stays apart, so that the other keeps its length.
             Long ms = outage.durationMs();
             if (end == null
+                    || end.durationMs == null
                     || ms == null
                     || Math.abs(outage.timeMs - end.timeMs) > RESPITE_MS
                     || !outage.isNotable()) {
                 joined.add(outage);
             } else {
-                long moreMs = outage.timeMs - end.timeMs + ms;
-                Long totalMs = end.durationMs == null ? null : (Long) (end.durationMs + moreMs);
+                long totalMs = end.durationMs + outage.timeMs - end.timeMs + ms;
                 joined.add(joined.removeLast().followedBy(outage, totalMs));
             }
         }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The intervals in which a leader stayed but could not commit, according to its own journal. */
@@ -21,8 +22,9 @@ final class Stalls {
         }
     }
 
-    Stalls(Election election) {
-        read(election.events(), election.leader());
+    /** Reads the stalls. {@code replaced} tells whether another node led at an event's time. */
+    Stalls(Election election, Predicate<NodeEvent> replaced) {
+        read(election.events(), election.leader(), replaced);
         int first = 0;
         for (int i = 0; i < reports.size(); i++) {
             if (reports.get(i).commits) {
@@ -38,7 +40,7 @@ final class Stalls {
         ended.sort(Comparator.comparingLong(Outage::timeMs));
     }
 
-    private void read(TermEvents term, String leader) {
+    private void read(TermEvents term, String leader, Predicate<NodeEvent> replaced) {
         boolean reportsQuorum = term.ofLeader(EventType.QUORUM_CHANGED) != null;
         NodeEvent resigned = term.ofLeader(EventType.STEPPED_DOWN);
         for (NodeEvent e : term.all(each -> each.node().equals(leader))) {
@@ -52,6 +54,7 @@ final class Stalls {
                 OutageFactor full = new OutageFactor(leader, Kind.DISK_FULL);
                 reports.add(new Report(e, room, room ? List.of() : List.of(full)));
             } else if (e.is(EventType.PAUSED)
+                    && !replaced.test(e)
                     && (reports.isEmpty() || reports.get(reports.size() - 1).commits)
                     && (resigned == null
                             || resigned.timeMs() - e.timeMs() > LeaderLoss.WAKING_MS)) {

@@ -112,7 +112,8 @@ final class Succession {
 
     /** Returns the times without commits, however short, oldest first. */
     List<Outage> outages() {
-        Stalls stalls = new Stalls(former);
+        Stalls stalls = new Stalls(
+                former, e -> next != null && journals.has(e) && journals.timeMs(e) > next.timeMs());
         List<Outage> outages = new ArrayList<>(stalls.ended());
         Outage stall = stalls.open();
         if (stall != null && next != null) {

@@ -348,4 +348,13 @@ class OutageTest {
                 .asString()
                 .startsWith("12 s | n2 was paused; n3 was paused |");
     }
+
+    @Test
+    void pauseOfAReplacedLeaderIsNoOutageEvenIfItNeverSteppedDown() {
+        journals.silence("n2", 1, "n1", 1000);
+        elect("n2", "n3");
+        journals.pause(5000).event("n1", "paused", 1, "pausedMs", 6000);
+
+        assertThat(stories(journals.all())).isEmpty();
+    }
 }
