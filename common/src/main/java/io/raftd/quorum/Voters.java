@@ -76,6 +76,11 @@ public record Voters<N>(
         return Math.max(0, Math.min(spare(), changed().spare()));
     }
 
+    /** Returns whether the fit voters are sure to elect a leader, if theirs steps down. */
+    public boolean canElect() {
+        return spareInElection() >= 0;
+    }
+
     /** Counts the old or the new voters, whichever have fewer fit ones to spare. */
     public Margin margin() {
         List<N> weaker = weaker(fit::contains);

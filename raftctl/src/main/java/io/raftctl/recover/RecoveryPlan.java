@@ -237,7 +237,7 @@ record RecoveryPlan(
     List<MemberInfo> others() {
         List<MemberInfo> all = new ArrayList<>(chosen.membership().voters());
         all.addAll(chosen.membership().learners());
-        all.remove(chosen.member());
+        all.removeIf(member -> member.id().equals(chosen.node()));
         return all;
     }
 

@@ -8,6 +8,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.Identity;
@@ -17,6 +18,7 @@ import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.StartPreview;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -192,7 +194,7 @@ record Survivor(
                         stored.firstIndex(),
                         position(stored.end()),
                         snapshot == null ? null : position(snapshot.point())),
-                membership(stored.end()),
+                membership(stored),
                 stored.damage().stream().map(Defect::toString).toList());
     }
 
@@ -216,16 +218,26 @@ record Survivor(
                 : new Position(point.index(), point.term(), point.wallTimeMs());
     }
 
-    private static Membership membership(@Nullable SnapshotPoint end) {
+    /** A node whose removal has begun counts as a learner, because it may have the only copy. */
+    private static Membership membership(OfflineReplica stored) {
+        SnapshotPoint end = stored.end();
         if (end == null) {
             return new Membership(0, List.of(), List.of(), null);
         }
         Configuration configuration = end.configuration();
         Configuration.Group old = configuration.old();
+        List<Member> learners = new ArrayList<>(configuration.current().learners());
+        ReplicaId self =
+                new ReplicaId(stored.identity().node(), stored.identity().disk());
+        if (configuration.member(self) == null
+                && stored.address() != null
+                && !stored.identity().removed()) {
+            learners.add(new Member(self, stored.address()));
+        }
         return new Membership(
                 end.configurationIndex(),
                 members(configuration.current().voters()),
-                members(configuration.current().learners()),
+                members(learners),
                 old == null ? null : members(old.voters()));
     }
 

@@ -174,8 +174,9 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         return done;
     }
 
-    private static boolean isEmpty(SimNode node) {
-        return node.status() != null
+    private boolean isEmpty(SimNode node) {
+        return truth.member(node) == null
+                && node.status() != null
                 && node.status().cluster() == null
                 && !node.damage().isDamaged();
     }

@@ -76,7 +76,8 @@ record CauseCheck(Truth truth, Workstation raftctl) {
             case CRASH, DESTRUCTION, PAUSE, REUSED_ADDRESS -> List.of("UNREACHABLE");
             case FREEZE -> List.of("SLOW_DISK");
             case ONE_WAY_LINK, CUT_LINK -> List.of("NO_CONNECTION", "NETWORK_SPLIT");
-            case ISOLATION, PARTITION -> List.of("NETWORK_SPLIT");
+            case ISOLATION -> NETWORK;
+            case PARTITION -> List.of("NETWORK_SPLIT");
             case SLOW_LINKS ->
                 List.of("LAGGING", "STALLED", "TRANSFER_STALLED", "LATE_CONTACT", "CUT_OFF");
             case HUNG_DISK, SLOW_DISK -> List.of("DISK_STALLED", "SLOW_DISK");

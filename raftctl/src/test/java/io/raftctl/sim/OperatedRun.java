@@ -65,6 +65,10 @@ final class OperatedRun {
 
     /** The timeouts are raftd's defaults. Sizes are scaled down, and slow links with them. */
     static SimPlan plan(long seed, int machines, SeededRandom random) {
+        return plan(seed, machines, random.pick(List.of(30, 1000)));
+    }
+
+    static SimPlan plan(long seed, int machines, int snapshotEntries) {
         SimPlan calm = SimPlan.calm(seed, machines);
         Settings settings = new Settings(
                 SECOND, SECOND / 10, 4 << 10, 32 << 10, 16 << 10, 16 << 10, 4 << 10, 20);
@@ -75,7 +79,7 @@ final class OperatedRun {
                 0,
                 settings,
                 calm.sizes(),
-                new SnapshotPolicy(1 << 20, random.pick(List.of(30, 1000))),
+                new SnapshotPolicy(1 << 20, snapshotEntries),
                 calm.network(),
                 calm.clocks(),
                 calm.faults(),
@@ -127,7 +131,7 @@ final class OperatedRun {
             writer.writes("data" + i, Writer.LARGE_VALUE, SECOND);
         }
         if (random.withProbability(0.2)) {
-            makeFar(random.pick(world.nodes()));
+            makeFar(world, random.pick(world.nodes()));
         }
         switch (random.below(10)) {
             case 0 -> writer.load(10 * MILLISECOND, 20);
@@ -141,7 +145,7 @@ final class OperatedRun {
         }
     }
 
-    private void makeFar(SimNode node) {
+    static void makeFar(Simulator world, SimNode node) {
         world.timeline().add(node.id(), "is far away");
         for (SimNode other : world.nodes()) {
             world.network().quality(node.endpoint(), other.endpoint(), 60 * MILLISECOND, 0, 0, 0);

@@ -4,6 +4,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -47,9 +48,13 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
 
     private Order restart(SimNode subject) {
         List<Integer> starts = world.nodes().stream().map(SimNode::starts).toList();
+        List<Member> members = truth.committed().members();
         return new Order(
                 "restart --force --timeout 20s -- restart {id}",
                 () -> truth.committed().members().stream()
+                        .filter(now -> members.stream()
+                                .map(Member::replica)
+                                .anyMatch(now.replica()::equals))
                         .map(truth::machine)
                         .allMatch(node -> node.starts() > starts.get(node.endpoint())),
                 () -> truth.isSound() && truth.voters().size() > 2,

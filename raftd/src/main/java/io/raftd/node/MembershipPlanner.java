@@ -464,16 +464,16 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                                             + obstacles(before, current.voters())),
                     true);
         }
-        boolean weakens = after.canLose() < before.canLose()
+        boolean losesElections = before.canElect() && !during.changed().canElect();
+        boolean weakens = (after.canLose() < before.canLose() || losesElections)
                 && group.voters().size() >= current.voters().size()
                 && group.voters().stream().anyMatch(this::isLearner);
         if (weakens && !force) {
-            return new Refused(
-                    unsafe(what
-                            + " would lower the number of failures that the cluster survives from "
-                            + before.canLose() + " to " + after.canLose()
-                            + obstacles(during, group.voters())),
-                    true);
+            String harm = after.canLose() >= before.canLose()
+                    ? " could keep the voters from electing their next leader"
+                    : " would lower the number of failures that the cluster survives from "
+                            + before.canLose() + " to " + after.canLose();
+            return new Refused(unsafe(what + harm + obstacles(during, group.voters())), true);
         }
         checks.add("the change leaves " + after + (live && !weakens ? "" : "; forced"));
         return new Next(group, lease, featureLevel, before.margin(), after, checks);

@@ -73,6 +73,7 @@ final class Progress {
 
     private @Nullable Installation installation;
     private @Nullable ForcedInstall forced;
+    private long transferBytes;
 
     private int priority = Priorities.DEFAULT;
     private long steadySince;
@@ -194,6 +195,15 @@ final class Progress {
 
     void install(@Nullable Installation next) {
         installation = next;
+    }
+
+    /** Returns how much the latest transfer has brought the peer, with the history. */
+    long transferBytes() {
+        return transferBytes;
+    }
+
+    void transferred(long bytes) {
+        transferBytes = bytes;
     }
 
     /** Returns the last forced install, or null if there was none or it has lapsed. */

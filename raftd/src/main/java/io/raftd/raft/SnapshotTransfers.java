@@ -201,6 +201,7 @@ final class SnapshotTransfers {
         }
         if (!m.complete()) {
             i.reached(m.offset(), m.sent());
+            p.transferred(i.offset());
             readNext(m.from(), i);
         } else if (isForced(p)) {
             p.force(new ForcedInstall(p.barrier(), raft.now(), i.snapshot()));
@@ -258,7 +259,8 @@ final class SnapshotTransfers {
      * Returns the lowest index that any peer still needs, or {@code Long.MAX_VALUE} if there is
      * none. Compaction must keep the entries from this index on. Unresponsive peers are ignored, so
      * that a dead peer cannot make the log grow. Peers that lag very far are ignored too, because a
-     * snapshot is cheaper for them.
+     * snapshot is cheaper for them. Its history counts in that, or a slow peer would start over for
+     * ever.
      */
     long oldestNeeded() {
         Snapshot newest = raft.snapshot();
@@ -271,7 +273,7 @@ final class SnapshotTransfers {
             long next = 1 + (i == null ? p.match() : i.snapshot().index());
             if (p.hasAnswered()
                     && leader.isActive(p)
-                    && raft.log().bytesFrom(next) <= maxLagBytes) {
+                    && raft.log().bytesFrom(next) <= Math.max(maxLagBytes, p.transferBytes())) {
                 oldest = Math.min(oldest, next);
             }
         }

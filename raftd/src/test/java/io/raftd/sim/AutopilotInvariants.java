@@ -121,7 +121,10 @@ final class AutopilotInvariants {
                     "Autopilot: %s was removed, but is added again",
                     id);
             NodeStatus own = node.lastStatus();
-            long limit = own != null && own.self().equals(member.replica())
+            // The last application of the previous process counts until the next one arrives.
+            long limit = own != null
+                            && node.uptime() > SimPlan.SECOND / 2
+                            && own.self().equals(member.replica())
                     ? own.machine().size().maxBytes()
                     : Long.MAX_VALUE;
             NodeStatus.StateSize size = leader.machine().size();

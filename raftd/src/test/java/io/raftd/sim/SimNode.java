@@ -51,6 +51,7 @@ public final class SimNode {
 
     private Runnable whenLost = () -> {};
     private int starts;
+    private long startedAt;
     private int priority = Priorities.DEFAULT;
 
     /** The installed raftd release, identified by the highest feature level that it supports. */
@@ -301,6 +302,7 @@ public final class SimNode {
      */
     void start() {
         Violation.unless(process == null, "%s is already running", id());
+        startedAt = world.events().now();
         paused = false;
         asleepAt = null;
         damage.starting();
@@ -348,6 +350,10 @@ public final class SimNode {
 
     int release() {
         return release;
+    }
+
+    long uptime() {
+        return world.events().now() - startedAt;
     }
 
     /** Returns the number of process starts so far. */

@@ -4,6 +4,7 @@ import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.Leadership;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
+import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -113,9 +114,27 @@ public final class RoleHistory {
             add(fromMs, Role.LEADER);
             if (led.dated() && led.toMs() != null) {
                 long toMs = Math.max(fromMs, state.localMs(led.clock(), led.toMs()));
-                endLeadership(toMs, led.failed() ? Role.DOWN : Role.FOLLOWER);
+                endLeadership(
+                        toMs, led.failed() && !keptAnswering(toMs) ? Role.DOWN : Role.FOLLOWER);
             }
         }
+    }
+
+    /** Returns whether the polls saw it run on, as a leader does that is merely cut off. */
+    private boolean keptAnswering(long fromMs) {
+        Status status = node.status();
+        Long polledMs = state.polledMs();
+        List<Role.Change> seen = state.observations().roles().stream()
+                .filter(each -> each.node().equals(name))
+                .toList();
+        return status != null
+                && polledMs != null
+                && status.getUptimeMs() > polledMs - fromMs
+                && seen.stream().anyMatch(each -> each.timeMs() <= fromMs)
+                && seen.stream()
+                        .filter(each -> each.timeMs() > fromMs)
+                        .limit(1)
+                        .noneMatch(each -> each.role() == Role.DOWN);
     }
 
     /** Ends a leadership at its date. A poll knows only the last answer, which came earlier. */

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
 
     static final List<Order<NodeItem>> ORDERS = List.of(
-            new Order<>("name", Comparator.comparing(NodeItem::side).thenComparing(NodeItem::name)),
+            new Order<>("name", Comparator.comparing(NodeItem::name)),
             Order.descending(
                     "lag", node -> Objects.requireNonNullElse(NodeStateText.lag(node.view()), 0L)),
             Order.descending(

@@ -9,6 +9,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.Newcomer;
 import io.raftd.client.view.NodeView;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -31,6 +32,7 @@ final class Overview implements View<NodeItem> {
     public List<NodeItem> items(DashboardState state) {
         return NodeItem.all(state).stream()
                 .filter(node -> !Newcomer.standsIn(node.view().diskId(), node.cluster()))
+                .sorted(Comparator.comparing(NodeItem::side))
                 .toList();
     }
 

@@ -27,7 +27,9 @@ import io.raftd.storage.log.SegmentScanner;
 import io.raftd.storage.snapshot.SnapshotScan;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstIndex the first index of the log, or 0 if the log has no segment
  * @param end the last entry that can be replayed, or null if no state can be recovered
  * @param committedIndex the last of those entries that is known to be committed, or 0
+ * @param address the address that the node had when it was last a member, or null if unknown
  * @param damage the defects that would prevent the node from starting
  */
 public record OfflineReplica(
@@ -52,6 +55,7 @@ public record OfflineReplica(
         long firstIndex,
         @Nullable SnapshotPoint end,
         long committedIndex,
+        @Nullable String address,
         List<Defect> damage) {
     /**
      * Reads and verifies a whole directory without changing it.
@@ -76,6 +80,12 @@ public record OfflineReplica(
         }
         SnapshotPoint end =
                 collector.end(identity.cluster(), newest == null ? null : newest.point());
+        if (newest != null) {
+            newest.point()
+                    .configuration()
+                    .members()
+                    .forEach(m -> collector.addresses.putIfAbsent(m.replica().disk(), m.address()));
+        }
         long committed = Math.max(collector.hinted, newest == null ? 1 : newest.index());
         return new OfflineReplica(
                 identity,
@@ -88,6 +98,7 @@ public record OfflineReplica(
                         : isOnlyVoter(identity, end)
                                 ? end.index()
                                 : Math.min(committed, end.index()),
+                collector.addresses.get(identity.disk()),
                 List.copyOf(collector.damage));
     }
 
@@ -185,6 +196,7 @@ public record OfflineReplica(
     /** Splits the log into intact ranges. After damage, the next segment starts a new range. */
     private static final class RangeCollector implements LogVisitor {
         final List<Defect> damage = new ArrayList<>();
+        final Map<UUID, String> addresses = new HashMap<>();
         private final List<Range> ranges = new ArrayList<>();
         private final CommitHint hint;
         private boolean broken = true;
@@ -207,6 +219,11 @@ public record OfflineReplica(
         @Override
         public void record(Entry entry, long position) {
             hinted = hint.isOf(entry) ? entry.index() : hinted;
+            if (entry.type() == EntryType.CONFIGURATION) {
+                ConfigurationCodec.decode(entry.payload())
+                        .members()
+                        .forEach(m -> addresses.put(m.replica().disk(), m.address()));
+            }
             if (!broken) {
                 ranges.get(ranges.size() - 1).add(entry);
             }
