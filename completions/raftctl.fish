@@ -1141,7 +1141,7 @@ function __raftctl_options
             printf '%s\t%s\n' --owner 'only leases with this owner'
             printf '%s\t%s\n' --dry-run 'count the leases, and change nothing'
         case 'undo'
-            printf '%s\t%s\n' --revision 'instead of INDEX, the revision that a write printed, or FROM..TO'
+            printf '%s\t%s\n' --revision 'instead of INDEX, a revision from kv put or kv history, or FROM..TO; kv incr prints a value, not a revision'
             printf '%s\t%s\n' --prefix 'reverse only the changes of the keys with this prefix'
             printf '%s\t%s\n' --by 'reverse only the entries of this caller, or of this session'
             printf '%s\t%s\n' --dry-run 'show the plan and change nothing'

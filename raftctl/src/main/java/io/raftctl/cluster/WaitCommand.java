@@ -120,6 +120,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         Step next = Step.run("doctor");
         if (view.has(Reason.Code.NO_QUORUM)) {
             message += ": " + view.quorum();
+            new Findings(view).causes().forEach(cause -> details.add(cause.brief()));
         } else {
             new Findings(view).causes().forEach(cause -> details.addAll(cause.summary()));
         }

@@ -139,15 +139,22 @@ public record Cause(ClusterView view, List<Finding> findings) {
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>(
                 root().steps().stream().dropWhile(Cause::isRemark).toList());
+        List<String> others =
+                nodes().stream().filter(id -> !root().nodes().contains(id)).toList();
+        if (!steps.isEmpty() && !others.isEmpty()) {
+            steps.add(Step.note("The same goes for " + Phrases.and(others) + "."));
+        }
         for (Finding finding : findings.subList(1, findings.size())) {
             boolean asksMore = finding.code().traits.role == Traits.Role.OUTCOME
                     && finding.steps().stream()
                             .map(Step::deed)
                             .anyMatch(deed -> deed != null
                                     && steps.stream().noneMatch(step -> step.deed() == deed));
-            if (steps.isEmpty() || asksMore) {
+            if (finding.code() == FindingCode.NO_SPARE) {
+                finding.steps().forEach(step -> steps.add(Step.note("meanwhile, " + step)));
+            } else if (steps.isEmpty() || asksMore) {
                 finding.steps().stream()
-                        .filter(step -> !steps.contains(step))
+                        .filter(step -> !steps.contains(step) && !root().steps().contains(step))
                         .toList()
                         .forEach(steps::add);
             }

@@ -37,7 +37,7 @@ public final class Causes {
                 .filter(cause ->
                         cause.findings().stream().anyMatch(each -> explains(each, finding)));
         Optional<Cause> cause = explaining
-                .findFirst()
+                .min(Comparator.comparing(each -> !isCuredWith(each, finding)))
                 .or(() -> found.stream()
                         .filter(each -> areAlike(each.root(), finding))
                         .findFirst());
@@ -48,20 +48,31 @@ public final class Causes {
         }
     }
 
+    /** Of several faults, an outcome belongs to the one that its steps deal with. */
+    private static boolean isCuredWith(Cause cause, Finding outcome) {
+        List<String> nodes =
+                outcome.steps().stream().flatMap(step -> step.nodes().stream()).toList();
+        return outcome.code().traits.role == Traits.Role.OUTCOME
+                && (cause.root().code() == FindingCode.NETWORK_SPLIT
+                        ? outcome.code() == FindingCode.NO_LEADER && nodes.isEmpty()
+                        : cause.nodes().stream().anyMatch(nodes::contains));
+    }
+
     private boolean explains(Finding cause, Finding effect) {
         Traits.Role role = cause.code().traits.role;
         boolean hinders = role == Traits.Role.FAULT
                 || role == Traits.Role.SYMPTOM && cause.code().severity() != Severity.NOTE;
+        boolean named = effect.code().traits.causes.contains(cause.code());
         boolean sameNode = !effect.nodes().isEmpty() && cause.nodes().containsAll(effect.nodes());
         return switch (effect.code().traits.role) {
             case OUTCOME ->
                 effect.code() == FindingCode.WRITES_REFUSED
                         ? cause.code() == FindingCode.ALARM
                                 || cause.code() == FindingCode.FILES_LOST
-                        : hinders && hitsVoter(cause);
+                        : (hinders || named) && hitsVoter(cause);
             case SYMPTOM -> hinders && sameNode && !sparesLeadersLink(cause, effect);
             case FAULT, PLAIN ->
-                sameNode && effect.code().traits.causes.contains(cause.code())
+                sameNode && named
                         || LinkFindings.includes(cause, effect)
                         || occupiesAddress(cause, effect);
         };
@@ -92,7 +103,7 @@ public final class Causes {
                         || symptom.nodes().contains(leader));
     }
 
-    /** Returns whether two findings say the same of two nodes, apart from numbers. */
+    /** Returns whether two findings say and advise the same, apart from ids and addresses. */
     private static boolean areAlike(Finding one, Finding other) {
         return one.code() == other.code()
                 && one.nodes().size() == 1
@@ -102,8 +113,12 @@ public final class Causes {
                 && pattern(one).equals(pattern(other));
     }
 
+    /**
+     * Moves need not have the same steps, because the first update tells the nodes all addresses.
+     */
     private static String pattern(Finding finding) {
-        return finding.brief()
-                .replaceAll("\\b" + Pattern.quote(finding.nodes().get(0)) + "\\b|[\\d.]+", "");
+        String text =
+                finding.brief() + (finding.code() == FindingCode.MOVED ? "" : finding.steps());
+        return text.replaceAll("\\S+:\\d+|\\b" + Pattern.quote(finding.nodes().get(0)) + "\\b", "");
     }
 }

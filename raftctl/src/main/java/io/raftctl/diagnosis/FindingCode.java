@@ -49,6 +49,11 @@ public enum FindingCode {
     DISK_STALLED(error().as(FAULT).from(Code.DISK_STALLED)),
     FILES_LOST(error().as(FAULT).from(Code.FILES_LOST, ProblemAdvice::lostData)),
     REBUILDING(warning().as(FAULT).from(Code.REBUILDING, ProblemAdvice::behind)),
+    LOW_DISK(warning()
+            .from(Code.LOW_DISK, ProblemAdvice::lowDisk)
+            .lasting()
+            .next(reason -> Step.run("log", "stats", "--node", String.valueOf(reason.node())))
+            .dueTo(ALARM)),
     SLOW_DISK(warning().as(FAULT).dueTo(DISK_STALLED)),
 
     /** The leader does not hear from a member. */
@@ -90,7 +95,7 @@ public enum FindingCode {
     /** A leader exists but does not serve linearizable reads. */
     NOT_SERVING(error().as(OUTCOME).from(Code.NOT_SERVING, ProblemAdvice::notServing)),
     /** The cluster loses its quorum if one more voter fails. */
-    NO_SPARE(warning().as(OUTCOME)),
+    NO_SPARE(warning().as(OUTCOME).dueTo(LOW_DISK)),
     /** A membership change is stuck in its joint configuration. */
     STAYS_JOINT(warning().as(OUTCOME)),
     /** The term rose between polls, so elections are in progress. */
@@ -109,11 +114,6 @@ public enum FindingCode {
     /** A node has this cluster's id but is not in the configuration. */
     NO_MEMBER(warning()),
     CLOCK_OFFSET(warning()),
-    LOW_DISK(warning()
-            .from(Code.LOW_DISK, ProblemAdvice::lowDisk)
-            .lasting()
-            .next(reason -> Step.run("log", "stats", "--node", String.valueOf(reason.node())))
-            .dueTo(ALARM)),
     BACKUP_OVERDUE(
             warning().from(Code.BACKUP_OVERDUE, ProblemAdvice::backupOverdue).lasting()),
     CERTIFICATE_EXPIRES(warning().from(Code.CERTIFICATE_EXPIRES).lasting()),
@@ -139,12 +139,12 @@ public enum FindingCode {
             .lasting()
             .next("status", "-o", "wide")),
     /** For want of room, no node keeps its log for as long as --keep-log asks. */
-    REACH_SHORT(warning()),
+    REACH_SHORT(warning().dueTo(LOW_DISK)),
     STORAGE_FAULT(
             warning().dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK)),
     VERSIONS_DIFFER(warning()),
     /** Injected faults are in effect on a node. */
-    FAULTS_INJECTED(warning()),
+    FAULTS_INJECTED(warning().dueTo(NETWORK_SPLIT)),
     /** Part of a node's event journal is unreadable. */
     JOURNAL_FLAWED(warning()),
     /** The cluster was upgraded, and its feature level waits to be raised. */

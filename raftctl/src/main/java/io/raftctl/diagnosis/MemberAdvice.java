@@ -50,10 +50,17 @@ public record MemberAdvice(ClusterView view) {
     private @Nullable List<Step> byAutopilot(String id) {
         boolean runs = view.nodes().stream()
                 .anyMatch(node -> id.equals(node.id()) && (node.isReachable() || node.isUp()));
+        boolean lags =
+                view.allCalled(id).stream().anyMatch(node -> view.fitness(node) == Fitness.LAGGING);
         return view.autopilotTasks().stream()
                 .filter(task -> runs && task.node().equals(id) && task.state().isUnderWay())
                 .findFirst()
-                .map(task -> List.of(Step.note(task.sentence() + "."), Step.run("wait", "healthy")))
+                .map(task -> Stream.concat(
+                                Stream.of(
+                                        Step.note(task.sentence() + "."),
+                                        Step.run("wait", "healthy")),
+                                lags ? Stream.of(ifStillBehind(id)) : Stream.empty())
+                        .toList())
                 .orElse(null);
     }
 
@@ -369,10 +376,12 @@ public record MemberAdvice(ClusterView view) {
         if (leader != null && view.fitness(leader) == Fitness.DISK_STALLED) {
             return List.of();
         }
-        return List.of(
-                Step.run("wait", "caught-up=" + node),
-                linkToLeader("if it does not catch up: check its link to the leader", node)
-                        .otherwise());
+        return List.of(Step.run("wait", "caught-up=" + node), ifStillBehind(node));
+    }
+
+    private Step ifStillBehind(String node) {
+        return linkToLeader("if it does not catch up: check its link to the leader", node)
+                .otherwise();
     }
 
     Step linkToLeader(String text, String node) {

@@ -4,6 +4,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
+import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
 import java.util.ArrayList;
@@ -70,7 +71,11 @@ record RescueAdvice(ClusterView view) {
         List<Step> steps = new ArrayList<>(List.of(BACKUP, resume));
         List<String> all = view.members().stream().map(NodeView::name).toList();
         if (view.voters().surplus(voter -> !voter.hasLostDirectory()) >= 0) {
-            steps.add(Step.of("remove that cause").thenRun("wait", "healthy"));
+            steps.add(Step.of("remove that cause on "
+                            + Phrases.and(MemberLookup.voters(
+                                    view,
+                                    voter -> voter.isBeyondRepair() && !voter.hasLostDirectory())))
+                    .thenRun("wait", "healthy"));
             steps.add(Step.deed(Deed.STOP, "only if you cannot: stop all nodes", all)
                     .otherwise());
         } else {

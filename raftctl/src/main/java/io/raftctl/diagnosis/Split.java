@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param sides that of the leader first, and then the larger ones
  */
 public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView>> sides) {
+    /** Only a note, because the command fails unless the cluster is the user's playground. */
+    public static final Step HEAL =
+            Step.note("a restart ends them, or in a playground:").command("playground", "heal");
+
     /** The errors of a peer that was reached. */
     private static final Pattern REJECTION =
             Pattern.compile("^refused, |certificate|TLS|feature level");
@@ -101,7 +105,12 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
             steps.add(Step.note("No side has a quorum, so nothing commits."));
         }
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
-        steps.add(Step.deed(Deed.MEND_LINK, "check the network between the sides", all));
+        if (across.stream().anyMatch(link -> link.cause().contains("injected fault"))) {
+            steps.add(Step.deed(Deed.MEND_LINK, "end the injected faults that divide them", all));
+            steps.add(HEAL);
+        } else {
+            steps.add(Step.deed(Deed.MEND_LINK, "check the network between the sides", all));
+        }
         long ms = across.stream().mapToLong(Split::downMs).min().orElse(0) / 1000 * 1000;
         return Finding.of(
                         FindingCode.NETWORK_SPLIT,

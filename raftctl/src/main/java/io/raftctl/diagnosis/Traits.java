@@ -73,7 +73,7 @@ final class Traits {
         return next(unused -> Step.run(List.of(words)));
     }
 
-    /** These kinds explain this one on the same node. */
+    /** These kinds explain this one on the same node, or on any voter if it is an outcome. */
     Traits dueTo(FindingCode... kinds) {
         causes = List.of(kinds);
         return this;

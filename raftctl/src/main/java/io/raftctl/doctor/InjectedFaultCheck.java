@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Split;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
@@ -17,10 +18,6 @@ import java.util.function.Predicate;
  * also reports any injected faults that are active.
  */
 final class InjectedFaultCheck implements DoctorCheck {
-    /** Only a note, because the command fails unless the cluster is the user's playground. */
-    static final Step HEAL =
-            Step.note("a restart ends them, or in a playground:").command("playground", "heal");
-
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
@@ -53,8 +50,8 @@ final class InjectedFaultCheck implements DoctorCheck {
                         FindingCode.FAULTS_INJECTED,
                         node,
                         node + " runs with injected faults",
-                        Step.run(HEAL.arguments()))
-                .advising(List.of(HEAL))
+                        Step.run(Split.HEAL.arguments()))
+                .advising(List.of(Split.HEAL))
                 .with("forceDelayMs", faults.getForceDelayMs())
                 .with("nothingSentTo", peers(faults, Link::getDropSent))
                 .with("nothingReceivedFrom", peers(faults, Link::getDropReceived))

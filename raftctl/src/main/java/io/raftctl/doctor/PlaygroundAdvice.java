@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.Split;
 import io.raftctl.playground.DirectoryOption;
 import io.raftctl.playground.LocalNode.State;
 import io.raftctl.playground.Playground;
@@ -39,7 +40,7 @@ record PlaygroundAdvice(Playground playground, List<String> options) {
     }
 
     private List<Step> commands(Step step) {
-        if (step.equals(InjectedFaultCheck.HEAL)) {
+        if (step.equals(Split.HEAL)) {
             // Healing is refused while a node is paused.
             return playground.nodes().stream().anyMatch(node -> node.state() == State.PAUSED)
                     ? List.of()

@@ -46,6 +46,7 @@ final class ConfigurationChange {
         return parts.isEmpty()
                 ? "voters " + names(now.voters())
                         + (now.learners().isEmpty() ? "" : "; learners " + names(now.learners()))
+                        + (before == null ? " (change unknown)" : "")
                 : String.join(", ", parts);
     }
 

@@ -54,7 +54,8 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 .takes(String.class, value -> entries = value);
         syntax.option("--revision")
                 .label("REVISION")
-                .about("instead of INDEX, the revision that a write printed, or FROM..TO")
+                .about("instead of INDEX, a revision from kv put or kv history, or FROM..TO;"
+                        + " kv incr prints a value, not a revision")
                 .takes(String.class, value -> revisions = value);
         syntax.option("--prefix")
                 .label("PREFIX")

@@ -165,6 +165,24 @@ class CausesTest {
     }
 
     @Test
+    void disksWithDifferentSpaceAreTwoCauses() {
+        nodes.get(0).setDiskFreeBytes(30 << 20);
+        nodes.get(1).setDiskFreeBytes(5 << 20);
+        assertThat(causes(5))
+                .extracting(Cause::nodes)
+                .containsExactly(List.of("n1"), List.of("n2"));
+    }
+
+    @Test
+    void splitWithoutAQuorumComesBeforeADeadNode() {
+        separate("12", "34");
+        nodes.forEach(node -> node.setLeader(""));
+        assertThat(causes(4))
+                .extracting(cause -> cause.root().code())
+                .containsExactly(FindingCode.NETWORK_SPLIT, FindingCode.UNREACHABLE);
+    }
+
+    @Test
     void splitHidesNoStalledDisk() {
         separate("12", "345");
         nodes.get(0).addAlarms("DISK_STALLED");

@@ -48,12 +48,13 @@ class FindingsTest {
         ClusterView view = view(n1.clearPeers(), n2);
         assertThat(Steps.labelled(
                         new Findings(view, true, node -> 3_000L).causes().get(0).steps()))
-                .hasSize(1);
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("replace"));
         assertThat(Steps.labelled(new Findings(view, true, node -> 60_000L)
                         .causes()
                         .get(0)
                         .steps()))
-                .endsWith("and then: raftctl member replace n3 n3");
+                .contains("and then: raftctl member replace n3 n3");
     }
 
     @Test

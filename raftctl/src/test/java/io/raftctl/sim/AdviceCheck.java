@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * prints when it refuses to start. Of several findings, it picks any.
  */
 record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom random) {
-    private static final int MAX_FINDINGS = 20;
+    /** Three sides of nine nodes have 27 broken links, which may be mended one by one. */
+    private static final int MAX_FINDINGS = 40;
 
     /** Follows the doctor. Returns true at a healthy cluster, and false if it leads to recovery. */
     boolean mend() {

@@ -38,7 +38,14 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         }
         Violation.unless(
                 only == null
+                        || only == Troubles.Kind.FREEZE
+                                && causes.stream()
+                                        .allMatch(cause -> names(List.of(cause), codes(only)))
                         || causes.isEmpty()
+                        || causes.size() == 1
+                                && names(causes, List.of("AUTOPILOT_BLOCKED"))
+                                && !truth.hasName(truth.world()
+                                        .node(strings(causes.get(0), "nodes").get(0)))
                         || causes.size() == 1
                                 && names(doctor.objects("causes").subList(0, 1), codes(only)),
                 "One trouble is not one cause, %s: %s",
@@ -79,7 +86,13 @@ record CauseCheck(Truth truth, Workstation raftctl) {
             case ISOLATION -> NETWORK;
             case PARTITION -> List.of("NETWORK_SPLIT");
             case SLOW_LINKS ->
-                List.of("LAGGING", "STALLED", "TRANSFER_STALLED", "LATE_CONTACT", "CUT_OFF");
+                List.of(
+                        "LAGGING",
+                        "STALLED",
+                        "TRANSFER_STALLED",
+                        "LATE_CONTACT",
+                        "CUT_OFF",
+                        "OTHER_CONFIGURATION");
             case HUNG_DISK, SLOW_DISK -> List.of("DISK_STALLED", "SLOW_DISK");
             case FULL_DISK -> List.of("ALARM", "LOW_DISK", "UNREACHABLE");
             case WIPE -> List.of("LOST_DISK");

@@ -217,8 +217,17 @@ final class Downtime {
                                     && follows(node, leader)
                                     && !node.isDiskHung()
                                     && canBeFed(node, leader)
+                                    && !lacksRoom(node, leader)
                                     && !status(node).alarms().full();
                         });
+    }
+
+    /** A node refuses entries for a while before it raises its alarm. */
+    private static boolean lacksRoom(SimNode node, SimNode leader) {
+        long commit = status(leader).log().commitIndex();
+        return node.files().isFull()
+                && status(node).log().lastIndex() <= commit
+                && commit < status(leader).log().lastIndex();
     }
 
     /** A leader needs its own disk to send old entries. */

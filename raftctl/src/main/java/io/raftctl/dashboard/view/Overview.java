@@ -57,7 +57,15 @@ final class Overview implements View<NodeItem> {
                     : besideLanes - CHART_ROWS;
             int all = problems.block(inside, Integer.MAX_VALUE).rows();
             layout.add(0, problems.panel())
-                    .rows(MIN_PROBLEM_ROWS, spare < MIN_PROBLEM_ROWS ? all : Math.min(all, spare));
+                    .rows(
+                            MIN_PROBLEM_ROWS,
+                            spare < MIN_PROBLEM_ROWS
+                                    ? all
+                                    : Math.min(
+                                            all,
+                                            Math.max(
+                                                    spare,
+                                                    problems.size() * ProblemList.ROWS_EACH)));
         }
         TextBlock work = inProgress(inside, state);
         if (work.rows() > 0) {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * operator's next step below each problem. It also says what the autopilot does.
  */
 final class ProblemList {
+    /** The rows for a message, one line of its meaning, and its step. */
+    static final int ROWS_EACH = 3;
+
     private final DashboardState state;
     private final List<Cause> problems;
     private final List<String> notes;
@@ -48,6 +51,10 @@ final class ProblemList {
                 .orElse(null);
     }
 
+    int size() {
+        return problems.size();
+    }
+
     boolean isEmpty() {
         return problems.isEmpty() && notes.isEmpty();
     }
@@ -71,7 +78,12 @@ final class ProblemList {
                     canvas,
                     block,
                     problems.get(i),
-                    rows - (i > 0 && i + 1 < problems.size() ? 1 : 0));
+                    Math.min(
+                            rows - (i > 0 && i + 1 < problems.size() ? 1 : 0),
+                            Math.max(
+                                    before + ROWS_EACH,
+                                    rows - ROWS_EACH * (problems.size() - i - 1))));
+            complete |= block.rows() < rows;
             if (!complete && i == 0) {
                 return block;
             }

@@ -31,9 +31,6 @@ final class LeaderLoss {
     /** When each voter last heard from the leader, unless it has heard from it again. */
     private final Map<String, Long> contacts = new HashMap<>();
 
-    /** The last pause of each voter. */
-    private final Map<String, NodeEvent> pauses = new HashMap<>();
-
     /** The voters whose last contact may be an old message, which they read as they woke up. */
     private final Set<String> woken = new HashSet<>();
 
@@ -64,7 +61,7 @@ final class LeaderLoss {
                 readLeader(e);
             }
         }
-        pauses.forEach(this::allowForPause);
+        Map.copyOf(contacts).forEach(this::allowForPause);
         dateMs = date();
     }
 
@@ -79,9 +76,6 @@ final class LeaderLoss {
     }
 
     private void readVoter(NodeEvent e) {
-        if (e.is(EventType.PAUSED) && (next == null || e.term() < next.term())) {
-            pauses.put(e.node(), e);
-        }
         if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
             removed = !e.isJoint() && !e.voters().contains(former.leader());
         }
@@ -166,12 +160,13 @@ final class LeaderLoss {
     }
 
     /** Moves a contact back to the start of a pause in which that message may have waited. */
-    private void allowForPause(String voter, NodeEvent pause) {
-        Long heardMs = contacts.get(voter);
-        long pausedMs = pause.timeMs() - pause.pausedMs();
-        if (heardMs != null && pausedMs < heardMs && heardMs <= pause.timeMs() + WAKING_MS) {
-            contacts.put(voter, pausedMs);
-            woken.add(voter);
+    private void allowForPause(String voter, long heardMs) {
+        long electedMs = former.timeMs() - journals.ahead(former.leader());
+        for (Fault fault : journals.faults(voter, heardMs - WAKING_MS, heardMs)) {
+            if (fault.kind() == Kind.PAUSED && fault.fromMs() < heardMs) {
+                contacts.put(voter, Math.max(electedMs, fault.fromMs()));
+                woken.add(voter);
+            }
         }
     }
 
@@ -180,7 +175,7 @@ final class LeaderLoss {
      * silent.
      */
     private boolean mayHavePaused() {
-        return reports.isEmpty()
+        return former.events().ofLeader(EventType.QUORUM_CHANGED) == null
                 && end != null
                 && end.is(EventType.STEPPED_DOWN)
                 && !contacts.isEmpty()
@@ -195,6 +190,11 @@ final class LeaderLoss {
                         .map(Fault::fromMs)
                         .findFirst()
                         .orElse(null);
+    }
+
+    /** Returns whether the voters have taken the leader out of their configuration. */
+    boolean isRemoved() {
+        return removed;
     }
 
     boolean isDated() {

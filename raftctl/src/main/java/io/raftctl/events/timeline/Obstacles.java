@@ -57,6 +57,13 @@ final class Obstacles {
         for (String voter : loss.silent()) {
             unanswered(loss.former.leader(), voter, loss.lastCommitMs(), dueAtLeaderMs());
         }
+        if (loss.silent().size() == loss.voters.size() - 1
+                && loss.silent().stream()
+                        .anyMatch(voter ->
+                                spokeSoon(loss.former.leader(), voter, loss.lastCommitMs()))) {
+            // The leader has missed even a voter that was there, so it may have paused itself.
+            apart.clear();
+        }
         readCampaigns();
         Set<String> explained = found.stream()
                 .filter(factor -> factor.kind() != Kind.SILENT)
@@ -111,6 +118,7 @@ final class Obstacles {
                 attempt = e;
                 missing.addAll(loss.voters);
                 missing.remove(e.node());
+                missing.removeIf(each -> loss.isRemoved() && each.equals(loss.former.leader()));
             } else if (e.is(EventType.PREVOTE) && voter != null) {
                 missing.remove(voter);
                 if ("disk_stalled".equals(e.reason())) {
