@@ -62,7 +62,8 @@ public final class Causes {
         Traits.Role role = cause.code().traits.role;
         boolean hinders = role == Traits.Role.FAULT
                 || role == Traits.Role.SYMPTOM && cause.code().severity() != Severity.NOTE;
-        boolean named = effect.code().traits.causes.contains(cause.code());
+        boolean named =
+                effect.code().traits.causes.contains(cause.code()) && !isMoveOfANamesake(cause);
         boolean sameNode = !effect.nodes().isEmpty() && cause.nodes().containsAll(effect.nodes());
         return switch (effect.code().traits.role) {
             case OUTCOME ->
@@ -85,6 +86,11 @@ public final class Causes {
                 && newcomer.code() == FindingCode.AUTOPILOT_BLOCKED
                 && address != null
                 && address.equals(newcomer.evidence().get("address"));
+    }
+
+    private boolean isMoveOfANamesake(Finding finding) {
+        return finding.code() == FindingCode.MOVED
+                && view.allCalled(finding.nodes().get(0)).size() > 1;
     }
 
     private boolean hitsVoter(Finding fault) {

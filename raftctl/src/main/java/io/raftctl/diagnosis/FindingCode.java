@@ -140,8 +140,8 @@ public enum FindingCode {
             .next("status", "-o", "wide")),
     /** For want of room, no node keeps its log for as long as --keep-log asks. */
     REACH_SHORT(warning().dueTo(LOW_DISK)),
-    STORAGE_FAULT(
-            warning().dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK)),
+    STORAGE_FAULT(warning()
+            .dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK, SLOW_DISK)),
     VERSIONS_DIFFER(warning()),
     /** Injected faults are in effect on a node. */
     FAULTS_INJECTED(warning().dueTo(NETWORK_SPLIT)),

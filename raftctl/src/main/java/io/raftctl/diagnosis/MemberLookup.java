@@ -142,6 +142,7 @@ public final class MemberLookup {
         }
         boolean seeks = status.getSeedDisksCount() > 0
                 || hasStaleJoin(view, status)
+                        && !status.getJoinList().equals(List.of(status.getAddress()))
                 || MemberState.FORMING.is(status.getState());
         return seeks
                 && Stream.concat(

@@ -49,8 +49,8 @@ class CausesTest {
 
     /** Breaks the links from each digit's node to each other digit's. */
     private void cut(String sources, String targets, String error) {
-        for (char from : sources.toCharArray()) {
-            for (char to : targets.toCharArray()) {
+        for (int from : sources.chars().toArray()) {
+            for (int to : targets.chars().toArray()) {
                 MemberInfo peer = member(to - '0');
                 Status.Builder node =
                         nodes.get(from - '1').addProblems(peer.getNode() + ": " + error);
@@ -81,7 +81,7 @@ class CausesTest {
                     .setRecentlyActive(peer.getLeader().equals("n5"));
         }
         List<Sighting> sightings = nodes.stream()
-                .map(node -> nodes.indexOf(node) < answering
+                .map(node -> node.getNode().compareTo("n" + answering) <= 0
                         ? Sighting.answered(node.getAddress(), node.build(), 0)
                         : Sighting.failed(node.getAddress(), "no answer"))
                 .toList();

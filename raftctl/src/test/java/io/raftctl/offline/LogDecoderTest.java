@@ -96,7 +96,8 @@ class LogDecoderTest {
         logs.begins("n1", 100);
         assertThat(show("--last 5"))
                 .startsWith(
-                        "301 null voters n1; learners n4", "302 null n4 becomes a voter (joint)");
+                        "301 null voters n1; learners n4 (change unknown)",
+                        "302 null n4 becomes a voter (joint)");
     }
 
     @Test

@@ -83,8 +83,10 @@ record CauseCheck(Truth truth, Workstation raftctl) {
             case CRASH, DESTRUCTION, PAUSE, REUSED_ADDRESS -> List.of("UNREACHABLE");
             case FREEZE -> List.of("SLOW_DISK");
             case ONE_WAY_LINK, CUT_LINK -> List.of("NO_CONNECTION", "NETWORK_SPLIT");
-            case ISOLATION -> NETWORK;
-            case PARTITION -> List.of("NETWORK_SPLIT");
+            // A node that has yet to join reports no links.
+            case ISOLATION ->
+                Stream.concat(NETWORK.stream(), Stream.of("CUT_OFF")).toList();
+            case PARTITION -> List.of("NETWORK_SPLIT", "CUT_OFF");
             case SLOW_LINKS ->
                 List.of(
                         "LAGGING",

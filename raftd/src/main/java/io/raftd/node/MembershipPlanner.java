@@ -86,7 +86,10 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         Member added = change.member();
         Member present = view.configuration().member(added.replica());
         if (present != null) {
-            return present(present, added.address());
+            // The autopilot may have finished the same replacement meanwhile.
+            return change.inPlace() && current.voters().contains(added)
+                    ? new Unchanged()
+                    : present(present, added.address());
         }
         Refusal refusal = checkNewMember(change);
         if (refusal == null) {

@@ -216,7 +216,7 @@ class BorrowedValuesTest extends HistoryModel {
         IntStream.range(0, 500).forEach(i -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000));
         shrinkDiskTo(room);
         assertThat(node.disk.used())
-                .isLessThan(Math.max(room / 8 * 7, 2 * history().limit()) + 2 * FiledStore.FILE);
+                .isLessThan(Math.max(room * 7L / 8, 2 * history().limit()) + 2 * FiledStore.FILE);
         return revision + 1 - verify(node);
     }
 

@@ -42,7 +42,7 @@ final class LeaderLoss {
     private @Nullable NodeEvent end;
     private @Nullable Long goneMs;
     private long aliveMs;
-    private boolean removed;
+    private @Nullable Long removedMs;
 
     LeaderLoss(
             Election former,
@@ -77,7 +77,9 @@ final class LeaderLoss {
 
     private void readVoter(NodeEvent e) {
         if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
-            removed = !e.isJoint() && !e.voters().contains(former.leader());
+            removedMs = !e.isJoint() && !e.voters().contains(former.leader())
+                    ? (Long) e.timeMs()
+                    : null;
         }
         if (!former.leader().equals(e.leader()) || !voters.contains(e.node())) {
             return;
@@ -144,7 +146,10 @@ final class LeaderLoss {
                 .skip(voters.size() - Voters.majority(voters.size()))
                 .findFirst()
                 .ifPresent(times::add);
-        return times.stream().min(Long::compare).orElse(null);
+        // A removed leader has taken its journal along, and left as soon as that was committed.
+        return times.stream()
+                .min(Long::compare)
+                .orElse(end == null && next != null && contacts.isEmpty() ? removedMs : null);
     }
 
     /**
@@ -194,7 +199,7 @@ final class LeaderLoss {
 
     /** Returns whether the voters have taken the leader out of their configuration. */
     boolean isRemoved() {
-        return removed;
+        return removedMs != null;
     }
 
     boolean isDated() {
@@ -255,7 +260,7 @@ final class LeaderLoss {
     /** Returns what happened to the leader itself, or null if nothing shows a fault of its own. */
     @Nullable
     Kind fate() {
-        if (end == null && removed && goneMs != null) {
+        if (end == null && isRemoved() && goneMs != null) {
             return Kind.REMOVED;
         }
         if (end == null) {
