@@ -264,16 +264,17 @@ final class SnapshotTransfers {
      */
     long oldestNeeded() {
         Snapshot newest = raft.snapshot();
-        long maxLagBytes = Math.max(
+        long usualLagBytes = Math.max(
                 (long) MAX_LAG_WINDOWS * raft.settings().windowBytes(),
                 newest == null ? 0 : MAX_LAG_SNAPSHOTS * newest.bytes());
         long oldest = Long.MAX_VALUE;
         for (Progress p : peers.values()) {
             Installation i = p.installation();
+            long maxLagBytes = Math.max(usualLagBytes, p.transferBytes());
             long next = 1 + (i == null ? p.match() : i.snapshot().index());
             if (p.hasAnswered()
                     && leader.isActive(p)
-                    && raft.log().bytesFrom(next) <= Math.max(maxLagBytes, p.transferBytes())) {
+                    && raft.log().bytesFrom(next) <= maxLagBytes) {
                 oldest = Math.min(oldest, next);
             }
         }
