@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +144,7 @@ public record MemberAdvice(ClusterView view) {
                     .flatMap(member -> Stream.ofNullable(ifMoved(member)))
                     .filter(steps -> !steps.isEmpty())
                     .findFirst()
+                    .or(this::linkToLeavingVoter)
                     .orElse(List.of(
                             Step.note("If this lasts, check the network between the voters."),
                             Step.run(
@@ -189,6 +191,24 @@ public record MemberAdvice(ClusterView view) {
                                 .command("recover", "--help")
                                 .otherwise())
                 : List.of(start);
+    }
+
+    /** A voter that has left the newest configuration is needed until the others have that too. */
+    private Optional<List<Step>> linkToLeavingVoter() {
+        return view.nodes().stream()
+                .filter(node -> node.membership() == NodeView.Membership.NONE)
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .filter(leaving -> view.members().stream()
+                        .flatMap(member -> Stream.ofNullable(member.status()))
+                        .flatMap(member -> member.getBrokenLinksList().stream())
+                        .anyMatch(link -> link.getDisk().equals(leaving.getDisk())))
+                .findFirst()
+                .map(leaving -> List.of(Step.deed(
+                                Deed.MEND_LINK,
+                                "check the network to " + leaving.getNode()
+                                        + ", whose removal is unfinished",
+                                leaving.getNode())
+                        .thenRun("wait", "leader")));
     }
 
     private static Step start(NodeView node) {

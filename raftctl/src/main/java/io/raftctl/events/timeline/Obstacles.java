@@ -205,7 +205,7 @@ final class Obstacles {
                     .toList();
         }
         List<String> earlier = loss.silentBefore();
-        return loss.silent().stream()
+        List<OutageFactor> ofVoters = loss.silent().stream()
                 .filter(voter -> !earlier.contains(voter))
                 .flatMap(voter -> {
                     Kind absence = absence(voter, loss.lastCommitMs(), dueAtLeaderMs());
@@ -217,6 +217,13 @@ final class Obstacles {
                 })
                 .distinct()
                 .toList();
+        // A leader with a fault of its own is no witness to its links.
+        return ofVoters.isEmpty() && !loss.silent().isEmpty()
+                ? found.stream()
+                        .filter(factor ->
+                                factor.node().equals(leader) && ABSENT.contains(factor.kind()))
+                        .toList()
+                : ofVoters;
     }
 
     private static boolean separates(OutageFactor factor, String one, String other) {
