@@ -222,6 +222,9 @@ final class MistakenRun {
                     random.pick(List.of(Troubles.Kind.ISOLATION, Troubles.Kind.CUT_LINK)), node);
         }
         pause(SETTLING);
+        Violation.unless(
+                world.nodes().stream().noneMatch(peer -> peer.misses(Orders.TYPO)),
+                "Help does harm: a peer has given up the address that works");
     }
 
     private static void checkAddresses(SimNode node, Event event) {

@@ -235,6 +235,13 @@ public final class SimNode {
         return process;
     }
 
+    /** Returns whether the process tries in vain to reach a member at this address. */
+    public boolean misses(String at) {
+        return process != null
+                && process.wire().problems().keySet().stream()
+                        .anyMatch(peer -> peer.address().equals(at));
+    }
+
     public boolean isUp() {
         return process != null;
     }
