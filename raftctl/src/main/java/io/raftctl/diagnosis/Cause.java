@@ -90,10 +90,12 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .toList();
     }
 
-    /** Returns the {@link #brief} line, and one for each outcome that stops requests. */
+    /** Returns a line for each node, and for each outcome that stops requests, for a monitor. */
     public List<String> summary() {
         return Stream.concat(
-                        Stream.of(brief()),
+                        findings.stream()
+                                .filter(finding -> finding.code() == root().code())
+                                .map(finding -> capitalized(finding.brief())),
                         outcomes().stream()
                                 .filter(outcome -> outcome.code().severity() == Severity.ERROR)
                                 .map(outcome -> capitalized(outcome.brief())))
