@@ -19,7 +19,6 @@ import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.FileInput;
 import io.raftd.storage.file.KnownFile;
 import io.raftd.storage.history.HistoryDirectory;
-import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,11 +28,9 @@ import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,21 +49,17 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /** The suffix of a temporary file that is not yet a snapshot. */
     static final String TEMP_SUFFIX = ".tmp";
 
-    private static final String PART = ".part";
-    private static final Pattern PART_NAME = Pattern.compile("\\d{20}-\\d+-[0-9a-f]{16}\\" + PART);
-
     /**
      * The number of bytes to write between two fsyncs. Frequent fsyncs limit how long a snapshot
      * can delay log writes on the same disk.
      */
-    private static final int STEP = 8 << 20;
-
-    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
+    static final int STEP = 8 << 20;
 
     private final DataFiles files;
     private final FormatGuard format;
     private final DiskRoom room;
     private final HistoryDirectory history;
+    private final PartFiles parts;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile @Nullable Snapshot damaged;
@@ -76,9 +69,6 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
     private final SnapshotMeter meter = new SnapshotMeter();
 
-    /** The {@code .part} file that is known to have lost nothing in a failed fsync. */
-    private @Nullable String trustedPart;
-
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
             DataFiles files, FormatGuard format, DiskRoom room, HistoryDirectory history) {
@@ -86,6 +76,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         this.format = format;
         this.room = room;
         this.history = history;
+        parts = new PartFiles(files, room, this::discard);
     }
 
     /**
@@ -322,104 +313,14 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     @Override
     public synchronized long staged(Snapshot snapshot) throws IOException {
         checkOpen();
-        String part = part(snapshot);
-        if (!parts().contains(part)) {
-            return 0;
-        }
-        long bytes = files.size(part);
-        if (bytes > snapshot.bytes()) {
-            return 0;
-        }
-        if (bytes >= STEP && !part.equals(trustedPart)) {
-            rewriteLastStep(part, bytes);
-        }
-        return bytes;
-    }
-
-    /**
-     * Writes the end of an earlier process's file again. If its last fsync failed, those bytes can
-     * be read, but would never reach the disk.
-     */
-    private void rewriteLastStep(String part, long bytes) throws IOException {
-        ByteBuffer block = ByteBuffer.allocate(STEP / 32);
-        for (long at = (bytes / STEP - 1) * STEP; at < bytes; at += block.capacity()) {
-            files.read(part, at, block.clear());
-            files.write(part, at, block.flip());
-        }
-        fsyncPart(part);
-    }
-
-    private void fsyncPart(String part) throws IOException {
-        trustedPart = null;
-        try {
-            files.fsync(part);
-        } catch (IOException e) {
-            discard(part, e);
-            throw e;
-        }
-        trustedPart = part;
+        return parts.staged(snapshot);
     }
 
     @Override
     public synchronized long stage(Snapshot snapshot, long offset, byte[] bytes)
             throws IOException {
-        long here = staged(snapshot);
-        if (offset < 0 || offset > here || bytes.length > snapshot.bytes() - offset) {
-            throw new IOException("bytes %d to %d of %s, of which %d of %d are here"
-                    .formatted(offset, offset + bytes.length, snapshot, here, snapshot.bytes()));
-        }
-        String part = part(snapshot);
-        for (String other : parts()) {
-            if (!other.equals(part)) {
-                files.delete(other);
-            }
-        }
-        try {
-            if (here == 0) {
-                begin(part, snapshot.bytes());
-            }
-            room.append(files, part, offset, ByteBuffer.wrap(bytes));
-        } catch (NoSpaceException full) {
-            discard(part, full);
-            throw full;
-        }
-        if (here / STEP < (offset + bytes.length) / STEP) {
-            fsyncPart(part);
-        }
-        return Math.max(here, offset + bytes.length);
-    }
-
-    /**
-     * Creates the {@code .part} file. Fails at once if the snapshot will not fit, so that the
-     * remaining disk space stays available for the log.
-     */
-    private void begin(String part, long bytes) throws IOException {
-        room.survey().expectIncoming(bytes);
-        files.create(part);
-        if (files.freeBytes() < bytes) {
-            throw new NoSpaceException(
-                    part, new IOException("the snapshot needs " + Phrases.size(bytes)));
-        }
-    }
-
-    private List<String> parts() throws IOException {
-        return files.list(DirectoryLayout.SNAPSHOTS).stream()
-                .filter(name -> PART_NAME.matcher(name).matches())
-                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
-                .toList();
-    }
-
-    private static String part(Snapshot snapshot) throws IOException {
-        if (!SHA_256.matcher(snapshot.digest()).matches()) {
-            throw new IOException("not a SHA-256: " + snapshot.digest());
-        }
-        String id = "-" + snapshot.term() + "-" + snapshot.digest().substring(0, 16);
-        return namePrefix(snapshot.index()) + id + PART;
-    }
-
-    /** Returns the name prefix shared by all snapshot files at an index. */
-    private static String namePrefix(long index) {
-        return DirectoryLayout.SNAPSHOTS + String.format(Locale.ROOT, "/%020d", index);
+        checkOpen();
+        return parts.stage(snapshot, offset, bytes);
     }
 
     /**
@@ -432,7 +333,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     @Override
     public synchronized boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         checkOpen();
-        String part = part(snapshot);
+        String part = PartFiles.part(snapshot);
         if (!isLoadable(part, snapshot, reader)) {
             files.delete(part);
             return false;
@@ -567,10 +468,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         List<String> gone =
                 new ArrayList<>(SnapshotScan.files(files.list(DirectoryLayout.SNAPSHOTS)));
         gone.removeAll(kept);
-        String newer = namePrefix(last.index() + 1);
-        parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
+        List<String> unfinished = parts.through(last.index());
+        gone.addAll(unfinished);
         for (String file : gone) {
-            if (archiving && !file.endsWith(PART)) {
+            if (archiving && !unfinished.contains(file)) {
                 ArchivedFiles.moveOrDelete(files, file, ArchivedFiles.snapshot(file));
             } else {
                 files.delete(file);
