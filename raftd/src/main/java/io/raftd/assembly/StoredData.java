@@ -4,6 +4,7 @@ import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreHeap;
 import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.history.HistorySpace;
+import io.raftd.kv.history.LenderSieve;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.DataDirectory;
@@ -106,9 +107,9 @@ public record StoredData(
         HistoryDirectory history = new HistoryDirectory(files, keep.fileBytes)
                 .warning(keep.warnings)
                 .flushingOn(keep.flush);
-        KeyValueStore empty = new KeyValueStore(
-                        new HistorySpace(history, keep.bufferBytes, keep.warnings), options.heap)
-                .keeping(keep.policy);
+        HistorySpace space = new HistorySpace(history, keep.bufferBytes, keep.warnings);
+        history.siftWith(LenderSieve.of(space));
+        KeyValueStore empty = new KeyValueStore(space, options.heap).keeping(keep.policy);
         Opened opened = opener.apply(history, empty);
         return new StoredData(files, opened, opened.restore(empty), "");
     }

@@ -6,6 +6,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.history.HistorySpace;
+import io.raftd.kv.history.LenderSieve;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyView;
@@ -46,8 +47,9 @@ final class FiledStore {
     FiledStore(CrashableFiles disk, StoreHeap heap) {
         this.disk = disk;
         directory = new HistoryDirectory(disk, FILE);
-        store = attached(
-                new KeyValueStore(new HistorySpace(directory, BUFFER, warnings::add), heap));
+        HistorySpace space = new HistorySpace(directory, BUFFER, warnings::add);
+        directory.siftWith(LenderSieve.of(space));
+        store = attached(new KeyValueStore(space, heap));
     }
 
     private KeyValueStore attached(StateMachine machine) {

@@ -142,7 +142,8 @@ class HistoryFilesTest extends HistoryModel {
             assertThat(restarted.warnings).hasSize(1);
             long found = verify(restarted);
             assertThat(found).isBetween(oldest, snapshotRevision + 1);
-            oldest = found;
+            // From level 5 on, a later file may have fewer borrowers than an earlier one.
+            oldest = level == 4 ? found : 2;
         }
         damage(node.disk, files.get(2), damage);
         // Here, all changes are near enough to borrow from the damaged ones.

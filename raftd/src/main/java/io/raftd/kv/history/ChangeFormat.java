@@ -38,11 +38,16 @@ enum ChangeFormat {
     /** The most by which a change that borrows may lie behind the previous one. */
     static final long MAX_BORROWING_DISTANCE = DiskPlan.MAX_LENDER_BYTES;
 
+    static final int MAX_BYTES = 256 + 2 * CommandCodec.MAX_ITEM_BYTES;
+
+    /** The most by which huge numbers make a change with one cell longer than in {@link #FIXED}. */
+    static final int MAX_COMPACT_EXCESS = 24;
+
     private static final ChangeFormat[] BY_CODE = {FIXED, COMPACT, BORROWING};
     private static final int LENGTH_BITS = 28;
     private static final int TRAILER_BYTES = 8;
     private static final int MIN_BYTES = 21;
-    private static final int MAX_BYTES = 256 + 2 * CommandCodec.MAX_ITEM_BYTES;
+
     private static final int ABSENT = -1;
     private static final Value NO_VALUE = Value.of(new byte[0]);
 

@@ -3,6 +3,7 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
+import io.raftd.node.port.Excerpt;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -31,19 +32,30 @@ final class ChangeLog {
     private long end;
     private long missingThrough = -1;
 
-    /** The bytes before this position are dropped or damaged. */
+    /**
+     * The bytes before this position are dropped or damaged. Up to the first chunk, only lenders
+     * are sure to follow.
+     */
     private long intactFrom;
 
+    /** The most that the lenders before the first chunk take on the disk. */
+    private long lenderBytes;
+
+    ChangeLog(HistorySpace space) {
+        this(space, new LenderCheck.Result(List.of(), 0, -1), 0);
+    }
+
     /** Continues the given chunks, which are in the files and end at {@code end}. */
-    ChangeLog(HistorySpace space, List<Chunk> written, long end) {
+    ChangeLog(HistorySpace space, LenderCheck.Result written, long end) {
         this.space = space;
         this.end = end;
-        chunks = new ArrayList<>(written);
-        DisplacedLenders lenders = new DisplacedLenders(space);
-        writer = new ChunkWriter(space, lenders, end, this::evict);
-        reads = new ReadQueue(lenders::open, this::inHeap, this::failed);
+        chunks = new ArrayList<>(written.chunks());
+        writer = new ChunkWriter(space, end, this::evict);
+        reads = new ReadQueue(space.files()::open, this::inHeap, this::failed);
         cache = new ChunkCache(reads, space.bufferBytes());
-        loseBefore(start());
+        intactFrom = written.needs();
+        missingThrough = written.lostThrough();
+        lenderBytes = start() - intactFrom;
     }
 
     List<Chunk> chunks() {
@@ -66,40 +78,30 @@ final class ChangeLog {
     /** Returns the heap that this log takes beyond its buffers. */
     long heapBytes() {
         return (long) Chunk.BYTES * chunks.size()
-                + writer.displacedBytes()
+                + writer.excerptBytes()
                 + Math.max(0, recentBytes - space.bufferBytes());
     }
 
     /** Returns whether the next change may borrow its old value from the change at a position. */
     boolean lends(long position) {
-        return position >= intactFrom
+        return position >= Math.max(intactFrom, start())
                 && end - position <= space.borrowingDistance(writer.allowance())
                 && !writer.isFailing();
     }
 
-    /**
-     * Returns the index of the first chunk that has a place. Lenders that lack one on the disk may
-     * take half of the spare heap.
-     */
-    int firstAllowed(long spareBytes) {
-        long filesFrom = Math.max(diskFrom(), start() + writer.displacedBytes());
-
-        return Math.max(
-                firstNeededBy(chunkAt(end - writer.allowance())),
-                chunkAt(filesFrom - spareBytes / 2));
+    /** Returns the index of the first chunk within the allowance. Earlier ones only lend. */
+    int firstAllowed() {
+        return chunkAt(end - writer.allowance());
     }
 
-    /** Returns the first position that has a place on the disk. */
-    private long diskFrom() {
-        return end - writer.capacity();
+    long intactFrom() {
+        return intactFrom;
     }
 
-    /** Moves the chunks without a place on the disk to the heap. */
-    void displaceLenders() {
-        int first = chunkAt(diskFrom());
-        if (first > 0) {
-            writer.displace(start(), chunks.get(first).start);
-        }
+    /** Returns by how much the lenders make the files exceed their capacity, or 0. */
+    long excessBytes() {
+        boolean hasLenders = lenderBytes > 0 || firstAllowed() > 0;
+        return hasLenders ? Math.max(0, lenderBytes + end - start() - writer.capacity()) : 0;
     }
 
     /** Returns the index of the first chunk that the chunks from {@code first} on need. */
@@ -230,20 +232,43 @@ final class ChangeLog {
      * Drops the first chunks, but not the one being filled. Returns how many deletions they had.
      */
     long drop(int count) {
-        List<Chunk> dropped =
-                chunks.subList(0, Math.min(count, chunks.size() - (open == null ? 0 : 1)));
+        int dropped = Math.min(count, chunks.size() - (open == null ? 0 : 1));
+        long deletions = forget(dropped);
+        if (dropped > 0) {
+            dropLenders();
+        }
+        return deletions;
+    }
+
+    /** Does the same for the chunks before the end of an excerpt, which has their lenders. */
+    long replaceBy(Excerpt lenders) {
+        long deletions = forget(chunkAt(lenders.end()));
+        if (lenders.pieces() == 0) {
+            dropLenders();
+        } else {
+            lenderBytes = lenders.encoded().limit();
+            writer.replaceBy(lenders);
+        }
+        return deletions;
+    }
+
+    private long forget(int count) {
+        List<Chunk> dropped = chunks.subList(0, count);
         long deletions = 0;
         for (Chunk chunk : dropped) {
             deletions += chunk.deletions;
             missingThrough = Math.max(missingThrough, chunk.lastRevision);
         }
-        if (!dropped.isEmpty()) {
-            dropped.clear();
-            loseBefore(start());
-            writer.deleteBefore(start());
-            evict();
-        }
+        dropped.clear();
         return deletions;
+    }
+
+    /** Deletes all that precedes the first chunk. */
+    private void dropLenders() {
+        lenderBytes = 0;
+        loseBefore(start());
+        writer.deleteBefore(start());
+        evict();
     }
 
     /** Gives up the revisions that need bytes before a position. Those in the heap follow later. */
@@ -258,13 +283,16 @@ final class ChangeLog {
     /** Gives up the revisions that need an unreadable change, unless they are gone already. */
     private void failed(IOException failure) {
         long position = failure instanceof UnreadableChange change ? change.position : start();
-        if (position < start() || position >= end) {
-            return;
-        }
         long before = missingThrough;
-        Chunk damaged = chunks.get(chunkAt(position));
-        missingThrough = Math.max(missingThrough, damaged.lastRevision);
-        loseBefore(damaged.end);
+        if (position >= start() && position < end) {
+            Chunk damaged = chunks.get(chunkAt(position));
+            missingThrough = Math.max(missingThrough, damaged.lastRevision);
+            loseBefore(damaged.end);
+        } else if (!chunks.isEmpty()
+                && failure instanceof UnreadableChange lender
+                && lender.borrower() > missingThrough) {
+            dropLenders();
+        }
         if (missingThrough > before) {
             space.warnings().accept(History.shortened(failure, missingThrough + 1));
         }

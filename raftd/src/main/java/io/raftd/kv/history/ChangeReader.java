@@ -1,6 +1,7 @@
 package io.raftd.kv.history;
 
 import io.raftd.files.FileProblem;
+import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
 
 import java.io.IOException;
@@ -54,6 +55,9 @@ final class ChangeReader implements ChangeSource {
         int frame = bytes(position, Integer.BYTES, backwards).getInt();
         if (frame == 0) {
             throw UnreadableChange.absent(position);
+        }
+        if (frame == Excerpt.LEFT_OUT) {
+            throw UnreadableChange.leftOut(position);
         }
         if (ChangeFormat.length(frame) < 0) {
             throw new UnreadableChange(position, "no change has a length of " + frame);

@@ -3,6 +3,7 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.files.FileProblem;
+import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles.Share;
 import io.raftd.node.port.Worker;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkWriter {
     private final HistorySpace space;
-    private final DisplacedLenders lenders;
+
     private final Runnable progress;
     private final ArrayDeque<Chunk> unwritten = new ArrayDeque<>();
     private Worker worker = Worker.INLINE;
@@ -27,8 +28,8 @@ final class ChunkWriter {
     /** Nobody needs the bytes before this position. */
     private long obsolete;
 
-    /** The files give up the bytes before this position, which is at least {@link #obsolete}. */
-    private long displaced;
+    /** An excerpt that is not durable yet. */
+    private @Nullable Excerpt excerpt;
 
     private long deleted;
     private Share share = Share.LARGEST;
@@ -42,9 +43,9 @@ final class ChunkWriter {
     private record Outcome(Share share, @Nullable IOException failure) {}
 
     /** Continues files that end at a position. {@code progress} runs after each job. */
-    ChunkWriter(HistorySpace space, DisplacedLenders lenders, long end, Runnable progress) {
+    ChunkWriter(HistorySpace space, long end, Runnable progress) {
         this.space = space;
-        this.lenders = lenders;
+
         this.progress = progress;
         written = end;
     }
@@ -56,6 +57,10 @@ final class ChunkWriter {
     /** Returns the position from which changes must stay in the heap. */
     long written() {
         return written;
+    }
+
+    long excerptBytes() {
+        return excerpt == null ? 0 : excerpt.encoded().limit();
     }
 
     long unwrittenBytes() {
@@ -82,19 +87,16 @@ final class ChunkWriter {
     }
 
     void deleteBefore(long position) {
-        displace(position, position);
-    }
-
-    /** Deletes the bytes before {@code start}, and moves those up to {@code end} to the heap. */
-    void displace(long start, long end) {
-        obsolete = start;
-        skipTo(start);
-        displaced = Math.max(displaced, Math.min(end, written));
+        obsolete = position;
+        excerpt = null;
+        skipTo(position);
         proceed();
     }
 
-    long displacedBytes() {
-        return displaced - obsolete;
+    /** Deletes the bytes before the end of an excerpt, except for those in it. */
+    void replaceBy(Excerpt lenders) {
+        excerpt = lenders;
+        proceed();
     }
 
     private void skipTo(long position) {
@@ -105,7 +107,7 @@ final class ChunkWriter {
     }
 
     private void proceed() {
-        if (!failing && (deleted < displaced || !unwritten.isEmpty())) {
+        if (!failing && (deleted < obsolete || excerpt != null || !unwritten.isEmpty())) {
             check();
         }
     }
@@ -118,14 +120,15 @@ final class ChunkWriter {
         busy = true;
         List<List<RecordedChange>> batch =
                 unwritten.stream().map(chunk -> requireNonNull(chunk.changes)).toList();
-        long needed = obsolete;
-        long start = displaced;
+        long start = obsolete;
+        Excerpt lenders = excerpt;
         long end = unwritten.isEmpty() ? written : unwritten.getLast().end;
         worker.run(
-                () -> store(needed, start, batch),
+                () -> store(start, lenders, batch),
                 outcome -> {
                     if (outcome.failure == null) {
                         deleted = start;
+                        excerpt = excerpt == lenders ? null : excerpt;
                         skipTo(end);
                     }
                     share = outcome.share.atLeast(space.bufferBytes());
@@ -150,12 +153,14 @@ final class ChunkWriter {
         }
     }
 
-    private Outcome store(long needed, long start, List<List<RecordedChange>> batch)
+    private Outcome store(long start, @Nullable Excerpt lenders, List<List<RecordedChange>> batch)
             throws IOException {
         IOException failure = null;
         try {
-            lenders.keep(needed, start);
             space.files().deleteBefore(start);
+            if (lenders != null) {
+                space.files().replaceBy(lenders);
+            }
             for (List<RecordedChange> changes : batch) {
                 store(changes);
             }
@@ -176,10 +181,7 @@ final class ChunkWriter {
 
     /** Starts no more jobs, and runs {@code then} once the last one has ended. */
     void close(Runnable then) {
-        closed = () -> {
-            lenders.clear();
-            then.run();
-        };
+        closed = then;
         skipTo(Long.MAX_VALUE);
         if (!busy) {
             closed.run();

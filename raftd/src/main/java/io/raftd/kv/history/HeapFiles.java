@@ -1,5 +1,6 @@
 package io.raftd.kv.history;
 
+import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
 
 import java.io.InputStream;
@@ -42,6 +43,15 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
                 .clear();
     }
 
+    /** Deletes the writes that begin after a position. */
+    void deleteAfter(long position) {
+        writes.tailMap(position, false).clear();
+    }
+
+    /** Keeps all bytes, for which its capacity suffices. */
+    @Override
+    public void replaceBy(Excerpt excerpt) {}
+
     /** Does nothing, because the heap does not outlive its store. */
     @Override
     public void mark(long index, long end) {}
@@ -63,7 +73,7 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
 
     @Override
     public Share share() {
-        return new Share(ALLOWANCE, ALLOWANCE);
+        return new Share(ALLOWANCE, Long.MAX_VALUE);
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.raftd.kv.history;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.StateHash;
+import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.Worker;
 import io.raftd.work.Quota;
 import java.io.IOException;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +29,7 @@ public final class History {
 
     final ChangeLog log;
     private final Tombstones tombstones;
+    private final Thinning thinning;
 
     /** The revisions from which open views need the changes, and how many views do. */
     private final TreeMap<Long, Integer> held = new TreeMap<>();
@@ -79,12 +80,13 @@ public final class History {
 
     /** Creates the history of a store that does not keep one yet. */
     public History(HistorySpace space) {
-        this(new ChangeLog(space, List.of(), 0), new Tombstones());
+        this(new ChangeLog(space), new Tombstones());
     }
 
     History(ChangeLog log, Tombstones tombstones) {
         this.log = log;
         this.tombstones = tombstones;
+        thinning = new Thinning(log, this::replaceBy);
     }
 
     /** Moves the work on the files off the calling thread. */
@@ -294,6 +296,7 @@ public final class History {
         return before != null
                         && before.value().length() > 0
                         && before.position() >= borrowsFrom
+                        && !thinning.isRunning()
                         && log.lends(before.position())
                 ? ChangeFormat.BORROWING
                 : ChangeFormat.COMPACT;
@@ -445,7 +448,7 @@ public final class History {
      */
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
-        int allowed = log.firstAllowed(spareBytes());
+        int allowed = log.firstNeededBy(log.firstAllowed());
         int excess = (int) Math.min(
                 Math.max(undescribed, allowed),
                 log.chunkOf(ledger == null ? copiedFrom : Math.min(oldest, copiedFrom)));
@@ -454,15 +457,28 @@ public final class History {
             excess = Math.max(excess, log.chunkAt(log.writer.written()) + 1);
         }
         if (excess > 0) {
-            squeezedMs = Math.max(squeezedMs, log.chunks().get(excess - 1).lastTimeMs);
-            squeezedLimit = limit();
-            if (evicted() == null) {
-                evicted = log.chunks().get(excess - 1);
-            }
+            noteEviction(excess);
             drop(excess);
         }
-        if (excess >= allowed) {
-            log.displaceLenders();
+        if (ledger == null && copiedFrom == Long.MAX_VALUE) {
+            thinning.startIfDue();
+        }
+    }
+
+    private void replaceBy(Excerpt lenders) {
+        if (lenders.end() > log.start()) {
+            noteEviction(log.chunkAt(lenders.end()));
+        }
+        long deletions = log.replaceBy(lenders);
+        tombstones.forgetThrough(log.missingThrough(), deletions);
+    }
+
+    private void noteEviction(int chunks) {
+        Chunk last = log.chunks().get(chunks - 1);
+        squeezedMs = Math.max(squeezedMs, last.lastTimeMs);
+        squeezedLimit = limit();
+        if (evicted() == null) {
+            evicted = last;
         }
     }
 

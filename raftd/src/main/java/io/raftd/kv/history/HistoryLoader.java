@@ -8,7 +8,9 @@ import io.raftd.kv.tree.TreeCursor;
 import io.raftd.node.port.HistoryFiles;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,13 +80,17 @@ public final class HistoryLoader {
             long snapshot, long digest, long oldest, long first, KeyTree keys, long revision) {
         HistoryFiles.Extent stored = rewind(snapshot);
         HistoryIndex found = stored.complete() ? readIndex(snapshot, digest, keys, stored) : null;
+        List<IOException> damage = new ArrayList<>();
         if (found == null) {
-            found = scan(stored, first, keys, revision);
+            found = scan(stored, first, keys, revision, damage::add);
         }
-        long from = found.from();
+        LenderCheck.Result checked =
+                new LenderCheck(found.chunks(), stored.end(), first).run(space);
+        long from = Math.max(found.from(), checked.lostThrough() + 1);
+        damage.forEach(cause -> space.warnings().accept(History.shortened(cause, from)));
         found.tombstones().forgetThrough(from > first ? from - 1 : oldest - 1, 0);
-        ChangeLog log = new ChangeLog(space, found.chunks(), stored.end());
-        log.writer.deleteBefore(log.start());
+        ChangeLog log = new ChangeLog(space, checked, stored.end());
+        log.writer.deleteBefore(checked.needs());
         History history = new History(log, found.tombstones());
         history.resume(oldest, first, from, revision);
         return history;
@@ -122,28 +128,30 @@ public final class HistoryLoader {
     }
 
     /** Reads the files backwards from their end, as far as they are valid. */
-    private HistoryIndex scan(HistoryFiles.Extent stored, long first, KeyTree keys, long revision) {
+    private HistoryIndex scan(
+            HistoryFiles.Extent stored,
+            long first,
+            KeyTree keys,
+            long revision,
+            Consumer<IOException> damage) {
         Recovery recovery = new Recovery(keys, first, revision);
         try (HistoryFiles.Input input = space.files().open()) {
             // The kernel does not read ahead backwards, so the steps are long.
             ChangeReader reader = new ChangeReader(input, List.of(), (int) space.bufferBytes());
             long maxChunks = space.maxChunks(spareBytes.getAsLong());
-            try {
-                for (long position = stored.end();
-                        recovery.needsMore(position) && recovery.chunks.size() < maxChunks; ) {
-                    RecordedChange change = reader.before(position);
-                    recovery.prepend(change);
-                    position = change.position();
-                }
-            } finally {
-                recovery.giveUpBorrowers(reader);
+            for (long position = stored.end();
+                    recovery.needsMore(position) && recovery.chunks.size() < maxChunks; ) {
+                RecordedChange change = reader.before(position);
+                recovery.prepend(change);
+                position = change.position();
             }
+
         } catch (IOException e) {
             // The oldest files may be gone, because a history is trimmed after its snapshot too.
             if (!(e instanceof UnreadableChange change
-                    && change.absent
-                    && change.position < stored.certain())) {
-                space.warnings().accept(History.shortened(e, recovery.from));
+                    && (change.isLeftOut()
+                            || change.absent && change.position < stored.certain()))) {
+                damage.accept(e);
             }
         }
         return new HistoryIndex(recovery.from, List.copyOf(recovery.chunks), recovery.tombstones);
@@ -202,32 +210,6 @@ public final class HistoryLoader {
             from = change.index() == 0 ? change.revision() : from;
             needed = wanted ? Math.min(needed, change.needs()) : needed;
             next = change;
-        }
-
-        /**
-         * Moves {@link #from} behind the last change that borrows from before the first chunk. Its
-         * chunk is divided there, so that the changes behind it stay.
-         */
-        void giveUpBorrowers(ChangeSource source) throws UnreadableChange {
-            List<Chunk> all = List.copyOf(chunks);
-            long start = all.isEmpty() ? 0 : all.get(0).start;
-            int last = Chunk.lastLostBefore(all, start);
-            if (last < 0) {
-                return;
-            }
-            List<RecordedChange> changes = all.get(last).read(source);
-            int kept = changes.size();
-            while (changes.get(kept - 1).needs() >= start) {
-                kept--;
-            }
-            from = Math.max(from, changes.get(kept - 1).revision() + 1);
-            if (kept < changes.size()) {
-                chunks.clear();
-                chunks.addAll(all.subList(0, last));
-                chunks.add(Chunk.of(changes.subList(0, kept)));
-                chunks.add(Chunk.of(changes.subList(kept, changes.size())));
-                chunks.addAll(all.subList(last + 1, all.size()));
-            }
         }
 
         /** Links a key to this change if it is its last. Returns false if the two disagree. */

@@ -73,7 +73,14 @@ public record RecordedChange(
         if (before == null || absentBytes == 0) {
             return this;
         }
-        RecordedChange lender = source.at(previous);
+        try {
+            return with(format, length, borrow(source.at(previous), before));
+        } catch (UnreadableChange e) {
+            throw e.neededBy(revision);
+        }
+    }
+
+    private Cell borrow(RecordedChange lender, Cell before) throws UnreadableChange {
         Cell old = lender.after;
         if (old == null
                 || old.modRevision() != before.modRevision()
@@ -81,18 +88,24 @@ public record RecordedChange(
                 || !Arrays.equals(lender.key, key)) {
             throw new UnreadableChange(previous, "the change belongs elsewhere");
         }
-        return with(length, old);
+        return old;
+    }
+
+    /** Returns no more of this change than a borrower needs. */
+    RecordedChange withoutBefore() {
+        ChangeFormat whole = format == ChangeFormat.BORROWING ? ChangeFormat.COMPACT : format;
+        return with(whole, 0, null).measured();
     }
 
     /** Returns this new change with the length that its format gives it. */
     RecordedChange measured() {
-        return with(format.length(this), before);
+        return with(format, format.length(this), before);
     }
 
-    private RecordedChange with(int newLength, @Nullable Cell wholeBefore) {
+    private RecordedChange with(ChangeFormat newFormat, int newLength, @Nullable Cell wholeBefore) {
         return new RecordedChange(
                 position,
-                format,
+                newFormat,
                 newLength,
                 revision,
                 index,

@@ -23,6 +23,12 @@ public interface HistoryFiles {
     /** Frees the room of the bytes before a position, or of most of them. */
     void deleteBefore(long position) throws IOException;
 
+    /**
+     * Puts an excerpt in place of the bytes before its end. If that fails, the excerpt can be read
+     * all the same, but is not durable.
+     */
+    void replaceBy(Excerpt excerpt) throws IOException;
+
     /** Makes the bytes before {@code end} durable, as the history of the snapshot at an index. */
     void mark(long index, long end) throws IOException;
 

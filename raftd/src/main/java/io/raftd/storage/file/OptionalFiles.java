@@ -40,6 +40,7 @@ final class OptionalFiles {
     private static List<String> oldestFirst(DataFiles files) throws IOException {
         List<String> all = new ArrayList<>(List.of(DirectoryLayout.BALLAST));
         all.addAll(paths(files, ArchivedFiles.DIRECTORY, ""));
+        all.addAll(paths(files, DirectoryLayout.HISTORY, ".excerpt"));
         List<String> history = paths(files, DirectoryLayout.HISTORY, ".history");
         all.addAll(history.subList(0, Math.max(0, history.size() - 1)));
         return all;

@@ -2,7 +2,9 @@ package io.raftd.storage.history;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.DiskPlan;
+import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
+import io.raftd.node.port.HistorySieve;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
+ *   17012345.excerpt                on a full disk, what is left of the bytes before 17012345
  *   70030-20971877.mark             the history of the snapshot at 70030 ends at 20971877;
  *                                   the file is empty, or holds the index of that history
  * </pre>
@@ -45,7 +48,7 @@ public final class HistoryDirectory implements HistoryFiles {
     private static final Pattern MARK = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.mark");
 
     /** The JDK copies each write and read through a direct buffer of its size, and keeps that. */
-    private static final int STEP = 256 << 10;
+    static final int STEP = 256 << 10;
 
     /** A received history lies between one and two such distances behind the node's own. */
     private static final long GAP = 1L << 38;
@@ -62,11 +65,17 @@ public final class HistoryDirectory implements HistoryFiles {
     private volatile long written;
 
     private volatile long deleted;
+    private volatile ExcerptFile excerpt = ExcerptFile.NONE;
     private long durable;
     private @Nullable Received received;
+    private HistorySieve.Factory sieves = (arrived, start, end, allowance) -> null;
 
-    /** A history that has come with a snapshot, and is not in use yet. It grows downwards. */
-    private record Received(long index, long start, long end) {}
+    /**
+     * A history that has come with a snapshot, and is not in use yet. It grows downwards, and into
+     * a sieve once the disk is full.
+     */
+    private record Received(
+            long index, long start, long end, @Nullable HistorySieve sieve) {}
 
     private record Mark(long index, long end) {
         String file() {
@@ -108,6 +117,11 @@ public final class HistoryDirectory implements HistoryFiles {
                 warnings.accept("cannot fsync " + file(start) + ": " + FileProblem.reason(e));
             }
         });
+    }
+
+    /** Lets a disk with little room still receive the lenders of a history. */
+    public void siftWith(HistorySieve.Factory factory) {
+        sieves = factory;
     }
 
     /** Leaves the log its room. Call this before the first write. */
@@ -192,6 +206,43 @@ public final class HistoryDirectory implements HistoryFiles {
         if (first > deleted) {
             deleteFiles(start -> start < first);
             deleted = first;
+        }
+        if (excerpt.end() > 0 && position >= excerpt.end()) {
+            excerpt = ExcerptFile.NONE;
+            deleteExcerpts(end -> end <= position);
+        }
+    }
+
+    @Override
+    public void replaceBy(Excerpt lenders) throws IOException {
+        excerpt = new ExcerptFile(lenders.end(), lenders);
+        save(lenders, 0);
+        excerpt = new ExcerptFile(lenders.end(), null);
+    }
+
+    /**
+     * Saves an excerpt in place of the files from a position on. On a full disk, those go first.
+     */
+    private void save(Excerpt lenders, long from) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            try {
+                ExcerptFile.save(files, room, lenders);
+            } catch (DataFiles.NoSpaceException full) {
+                deleteBetween(from, lenders.end());
+                ExcerptFile.save(files, room, lenders);
+            }
+        }
+        deleteBetween(from, lenders.end());
+    }
+
+    private void deleteBetween(long from, long to) throws IOException {
+        deleteFiles(start -> start >= from && start < startOfFile(to));
+        deleteExcerpts(end -> end >= from && end < to);
+    }
+
+    private void deleteExcerpts(LongPredicate byEnd) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            ExcerptFile.delete(files, byEnd);
         }
     }
 
@@ -284,12 +335,16 @@ public final class HistoryDirectory implements HistoryFiles {
     public Extent rewind(long index) throws IOException {
         received = null;
         deleted = 0;
+        excerpt = ExcerptFile.NONE;
         durable = 0;
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
             deleteMarks(marked -> marked != index);
             // Beside a received history, the node's old one would look like its start, with a hole.
             deleteFiles(start -> start >= end || start < end - GAP);
+            excerpt = ExcerptFile.last(files, end - GAP, end);
+            deleteExcerpts(other -> other != excerpt.end());
+            deleteBetween(0, excerpt.end());
             written = end;
             durable = end;
             List<Long> left = starts(files);
@@ -298,7 +353,11 @@ public final class HistoryDirectory implements HistoryFiles {
             for (long start : left) {
                 bytes += Math.min(files.size(file(start)), end - start);
             }
-            return new Extent(first, Math.min(end, first + fileBytes), end, bytes == end - first);
+            return new Extent(
+                    Math.max(first, excerpt.end()),
+                    Math.min(end, first + fileBytes),
+                    end,
+                    bytes == end - first);
         }
     }
 
@@ -335,10 +394,14 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     private int readStep(DataFiles files, long position, ByteBuffer into) throws IOException {
+        ExcerptFile older = excerpt;
         try {
-            return files.read(file(position), position % fileBytes, step(position, into));
+            ByteBuffer part = step(position, into);
+            return position < older.end()
+                    ? older.read(files, position, part)
+                    : files.read(file(position), position % fileBytes, part);
         } catch (NoSuchFileException missing) {
-            return 0;
+            return older.equals(excerpt) ? 0 : readStep(files, position, into);
         }
     }
 
@@ -346,7 +409,21 @@ public final class HistoryDirectory implements HistoryFiles {
     public long tailBytes(long index) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
-            return Math.min(TAIL_BYTES, end - starts(files).stream().reduce(end, Math::min));
+            return Math.min(TAIL_BYTES, end - startOf(files, end));
+        }
+    }
+
+    /** Returns where the history with this end starts. */
+    private long startOf(DataFiles files, long end) throws IOException {
+        ExcerptFile older = excerpt;
+        if (older.end() == 0) {
+            return starts(files).stream().reduce(end, Math::min);
+        }
+        try {
+            return end <= older.end() ? end : Math.min(older.end(), older.start(files));
+        } catch (IOException e) {
+            warnings.accept("cannot send all of the history: " + FileProblem.reason(e));
+            return older.end();
         }
     }
 
@@ -354,11 +431,13 @@ public final class HistoryDirectory implements HistoryFiles {
     public byte[] send(long index, long back, int maxBytes) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index) - back;
-            long length = Math.min(Math.min(STEP, maxBytes), TAIL_BYTES - back);
+            long length = Math.min(Math.min(STEP, maxBytes), tailBytes(index) - back);
             if (end <= 0 || length <= 0) {
                 return new byte[0];
             }
             long start = Math.max(end - length, startOfFile(end - 1));
+            long whole = excerpt.end();
+            start = end > whole ? Math.max(start, whole) : start;
             ByteBuffer bytes = ByteBuffer.allocate((int) (end - start));
             return readStep(files, start, bytes) == bytes.capacity() ? bytes.array() : new byte[0];
         }
@@ -383,26 +462,46 @@ public final class HistoryDirectory implements HistoryFiles {
         if (back == 0) {
             dropReceived();
             long end = startOfFile(written + 2 * GAP);
-            received = new Received(index, end, end);
+            received = new Received(index, end, end, null);
         }
         Received sofar = received;
         long total = back + bytes.length;
-        if (sofar == null || sofar.index != index || !hasRoomFor(total)) {
+        if (sofar == null || sofar.index != index || total > TAIL_BYTES) {
             return false;
+        }
+        if (sofar.sieve != null || !hasRoomFor(total)) {
+            return sift(sofar, bytes);
         }
         store(sofar.end - total, ByteBuffer.wrap(bytes));
         if (total / fileBytes > back / fileBytes) {
             flushLater(sofar.end - startOfFile(total));
         }
-        received = new Received(index, sofar.end - total, sofar.end);
+        received = new Received(index, sofar.end - total, sofar.end, null);
         return true;
+    }
+
+    /** Keeps only the lenders of the next bytes. Returns whether earlier ones have more. */
+    private boolean sift(Received sofar, byte[] bytes) throws IOException {
+
+        HistorySieve sieve = sofar.sieve;
+        if (sieve == null) {
+            try (HistoryFiles.Input arrived = open()) {
+                sieve = sieves.open(arrived, sofar.start, sofar.end, share().allowance());
+            }
+        }
+        if (sieve == null) {
+            return false;
+        }
+        received = new Received(sofar.index, sofar.start, sofar.end, sieve);
+        return sieve.prepend(bytes);
     }
 
     /** Returns whether a received history may grow to a size, beside the node's own. */
     private boolean hasRoomFor(long bytes) throws IOException {
         DiskPlan plan = room.survey().refresh(directory);
-        long lenders = plan.freeBytes() > plan.reserve() / 2 ? DiskPlan.MAX_LENDER_BYTES : 0;
-        return bytes <= Math.min(TAIL_BYTES, usable(plan.historyLimit()) + lenders);
+        boolean roomy = plan.freeBytes() > plan.reserve() / 2 + fileBytes;
+        long lenders = roomy ? DiskPlan.MAX_LENDER_BYTES : 0;
+        return bytes <= usable(plan.historyLimit()) + lenders;
     }
 
     /** Makes what was received for the snapshot at an index durable, as its history. */
@@ -410,6 +509,9 @@ public final class HistoryDirectory implements HistoryFiles {
         try {
             if (received != null && received.index == index) {
                 mark(index, received.start, received.end);
+                if (received.sieve != null && received.sieve.excerpt().pieces() > 0) {
+                    save(received.sieve.excerpt(), received.end - GAP);
+                }
             }
         } catch (IOException e) {
             warnOfLoss(e);
@@ -419,7 +521,7 @@ public final class HistoryDirectory implements HistoryFiles {
     private void dropReceived() throws IOException {
         Received unused = received;
         if (unused != null) {
-            deleteFiles(start -> start >= unused.end - GAP);
+            deleteBetween(unused.end - GAP, Long.MAX_VALUE);
             received = null;
         }
     }

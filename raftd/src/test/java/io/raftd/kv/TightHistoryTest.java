@@ -1,0 +1,211 @@
+package io.raftd.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.kv.command.Item;
+import io.raftd.storage.CrashableFiles;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that borrowing costs no revision on a disk that lacks the room for all lenders. */
+class TightHistoryTest {
+    private enum Load {
+        OVERWRITES,
+        /** The new format saves hardly any room here. */
+        FEW_BORROWERS,
+        /** Small changes borrow large values. */
+        DELETIONS,
+        MIXED
+    }
+
+    private static final class Run extends HistoryModel {
+        final byte[] snapshot;
+        final long index;
+
+        Run(int featureLevel, Load load) throws IOException {
+            level = featureLevel;
+            start(true);
+            for (int i = 0; i < 500; i++) {
+                switch (load) {
+                    case OVERWRITES -> put("k" + i % 160, 1400);
+                    case FEW_BORROWERS -> put(i % 10 == 0 ? "k" + i % 120 : "new" + i, 2000);
+                    case DELETIONS -> putOrDelete(i < 400, "k" + (1000 + i % 100));
+                    case MIXED ->
+                        put("k" + random.nextInt(150), random.nextInt(i % 30 == 0 ? 20_000 : 1500));
+                }
+            }
+            snapshot = node.snapshot();
+            index = node.store.appliedIndex();
+        }
+
+        private void putOrDelete(boolean puts, String key) {
+            if (puts) {
+                put(key, 2000);
+            } else {
+                delete(key);
+            }
+        }
+
+        /** Lets another program take the space that the node frees, until {@code room} is left. */
+        Run shrunkTo(long room) {
+            for (int i = 0; i < 30; i++) {
+                node.finishJobs();
+                node.disk.limit(Math.max(room, node.disk.used()));
+                node.store.checkFiles();
+            }
+            node.finishJobs();
+            return this;
+        }
+
+        Run restarted() throws IOException {
+            node = restart(node.disk.powerLost(), snapshot);
+            return this;
+        }
+
+        /** Goes on with a follower that has received the snapshot. */
+        Run sentTo(long room) throws IOException {
+            FiledStore follower = new FiledStore(new CrashableFiles());
+            follower.disk.limit(room);
+            byte[] part = node.directory.send(index, 0, 5000);
+            for (long back = 0;
+                    part.length > 0 && follower.directory.receive(index, back, part); ) {
+                back += part.length;
+                part = node.directory.send(index, back, 5000);
+            }
+            follower.directory.markReceived(index);
+            node = restart(follower.disk.powerLost(), snapshot);
+            return this;
+        }
+
+        long oldest() {
+            long oldest = verify(node);
+            assertThat(node.warnings).noneMatch(text -> text.contains("cannot read"));
+            return oldest;
+        }
+
+        /** Returns the size that the readable changes would have at level 4. */
+        long reach() {
+            long oldest = oldest();
+            return changes.stream()
+                    .filter(change -> change.revision() >= oldest)
+                    .mapToLong(change -> 66
+                            + change.key().length
+                            + size(change.item())
+                            + size(change.previous()))
+                    .sum();
+        }
+
+        private static int size(@Nullable Item item) {
+            return item == null ? 0 : 32 + item.value().length;
+        }
+
+        List<String> excerpts() {
+            return node.disk.list("history").stream()
+                    .filter(name -> name.contains(".excerpt"))
+                    .map(name -> "history/" + name)
+                    .toList();
+        }
+    }
+
+    static Stream<Arguments> disks() {
+        return Stream.of(Load.values())
+                .flatMap(load -> Stream.of(100_000, 200_000, 400_000, 2_000_000)
+                        .map(room -> Arguments.of(load, room)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("disks")
+    void diskThatShrinksKeepsItsWholeAllowanceAndPassesItOn(Load load, int room)
+            throws IOException {
+        Run run = new Run(5, load).shrunkTo(room);
+        long oldest = run.oldest();
+
+        assertThat(oldest).isGreaterThan(2);
+        assertThat(run.reach())
+                .isGreaterThanOrEqualTo(run.node.store.keys().history().limit());
+        assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
+        assertThat(run.restarted().oldest()).isLessThanOrEqualTo(oldest);
+        assertThat(run.sentTo(100_000_000).oldest()).isLessThanOrEqualTo(oldest);
+        assertThat(run.shrunkTo(room).restarted().reach())
+                .isGreaterThanOrEqualTo(FiledStore.BUFFER);
+    }
+
+    @ParameterizedTest
+    @MethodSource("disks")
+    void smallReceiverGetsAsManyRevisionsAsAtLevelFour(Load load, int room) throws IOException {
+        Run run = new Run(5, load).sentTo(room);
+        run.node.disk.limit(room);
+        long allowance = run.node.directory.share().allowance();
+
+        assertThat(run.reach()).isGreaterThanOrEqualTo(allowance);
+        assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
+        assertThat(run.sentTo(room).reach()).isGreaterThanOrEqualTo(allowance);
+    }
+
+    @Test
+    void excerptGoesWithItsBorrowers() throws IOException {
+        Run run = new Run(5, Load.OVERWRITES).shrunkTo(200_000);
+        assertThat(run.excerpts()).hasSize(1);
+
+        for (int i = 0; i < 40; i++) {
+            run.put("k" + i % 5, 1400);
+            run.node.finishJobs();
+            assertThat(run.reach()).isGreaterThanOrEqualTo(FiledStore.BUFFER);
+        }
+
+        assertThat(run.excerpts()).isEmpty();
+        assertThat(run.node.warnings).isEmpty();
+    }
+
+    /** The jobs lag behind the writes, so changes arrive while an excerpt is made. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void writesGoOnWhileTheDiskShrinks(int seed) throws IOException {
+        Run run = new Run(5, Load.MIXED);
+        run.random.setSeed(seed);
+        for (int i = 0; i < 150; i++) {
+            run.node.disk.limit(Math.max(150_000, run.node.disk.used() + 30_000));
+            run.node.store.checkFiles();
+            if (run.random.nextBoolean()) {
+                run.put("k" + run.random.nextInt(150), run.random.nextInt(1500));
+            }
+            if (!run.node.jobs.isEmpty()) {
+                run.node.jobs.remove().run();
+            }
+            if (i % 10 == seed) {
+                assertThat(run.reach()).isGreaterThanOrEqualTo(FiledStore.BUFFER);
+                FiledStore killed = run.restart(run.node.disk.killed(), run.snapshot);
+                assertThat(run.verify(killed)).isLessThanOrEqualTo(run.oldest());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(HistoryModel.Damage.class)
+    void damagedExcerptCostsOnlyItsBorrowers(HistoryModel.Damage damage) throws IOException {
+        Run run = new Run(5, Load.OVERWRITES).shrunkTo(200_000).restarted();
+        long borrowers = run.revision;
+        run.put("new", 10);
+
+        run.damage(run.node.disk, run.excerpts().get(0), damage);
+
+        assertThat(run.verify(run.restart(run.node.disk.killed(), run.snapshot)))
+                .isBetween(borrowers - 10, borrowers + 1);
+        assertThat(run.verify(run.node)).isEqualTo(borrowers + 1);
+        assertThat(run.node.warnings).singleElement().asString().contains("no key is affected");
+    }
+
+    @Test
+    void levelFourWritesNoExcerpt() throws IOException {
+        assertThat(new Run(4, Load.OVERWRITES).shrunkTo(100_000).excerpts()).isEmpty();
+        assertThat(new Run(4, Load.OVERWRITES).sentTo(100_000).excerpts()).isEmpty();
+    }
+}
