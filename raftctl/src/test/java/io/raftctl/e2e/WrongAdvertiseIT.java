@@ -34,4 +34,21 @@ class WrongAdvertiseIT {
         assertThat(update.exit()).isEqualTo(ErrorCode.UNREACHABLE.exit());
         assertThat(update.err()).contains("restart n3 with the right --advertise");
     }
+
+    @Test
+    void leaderWithAWrongAddressFeedsANewMember() {
+        cluster.bootstrap(1);
+        LiveNode leader = cluster.join("n2");
+        cluster.look("member", "add", "n2", leader.address());
+        leader.stop();
+        leader.setExtraOptions(
+                List.of("--advertise", leader.address().replace("127.0.0.1", "127.0.0.9")));
+        leader.start();
+        cluster.awaitHealthy();
+        cluster.look("leader", "transfer", "n2");
+
+        Ended added = cluster.ctl("member", "add", "n3", cluster.join("n3").address(), "--yes");
+
+        assertThat(added.exit()).as(added.err()).isZero();
+    }
 }

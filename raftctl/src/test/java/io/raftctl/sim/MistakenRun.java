@@ -217,9 +217,21 @@ final class MistakenRun {
 
     private void advertiseWrongly(SimNode node) {
         troubles.advertise(node, Orders.TYPO);
-        if (random.withProbability(0.5)) {
-            troubles.strike(
-                    random.pick(List.of(Troubles.Kind.ISOLATION, Troubles.Kind.CUT_LINK)), node);
+        switch (random.below(4)) {
+            case 0 ->
+                troubles.strike(
+                        random.pick(List.of(Troubles.Kind.ISOLATION, Troubles.Kind.CUT_LINK)),
+                        node);
+            case 1 ->
+                world.nodes().stream()
+                        .filter(peer -> peer != node)
+                        .forEach(peer -> troubles.obstruct(node, peer, 2));
+            case 2 -> {
+                troubles.awaitSteady();
+                raftctl.run("leader", "transfer", node.id());
+                addVoter(world.nodes().get(machinesInUse++));
+            }
+            default -> world.timeline().add(node.id(), "has no further trouble");
         }
         pause(SETTLING);
         Violation.unless(

@@ -291,10 +291,13 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     private void admitNode(ChannelHandlerContext ctx, FrameKind kind, Hello hello)
             throws IOException {
+        String stored =
+                hello.getStoredAddress().isEmpty() ? hello.getAddress() : hello.getStoredAddress();
         ReplicaId from;
         try {
             from = ReplicaIdCodec.replica(hello.getNode(), hello.getDisk());
             ReplicaIdCodec.address(hello.getAddress());
+            ReplicaIdCodec.address(stored);
         } catch (IllegalArgumentException e) {
             throw new FrameException(
                     ErrorCode.INVALID, "invalid HELLO from a node: " + e.getMessage());
@@ -317,7 +320,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (kind == FrameKind.MESSAGE) {
             PeerCapabilities capabilities =
                     new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes());
-            listener.links.met(from, hello.getAddress(), capabilities, ctx.channel());
+            listener.links.met(
+                    from,
+                    new PeerLinks.Announcement(hello.getAddress(), stored, ctx.channel()),
+                    capabilities);
         } else if (hello.getJoining()) {
             listener.links.joiners().add(ctx.channel(), hello);
         }

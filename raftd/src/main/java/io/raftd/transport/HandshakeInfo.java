@@ -97,6 +97,11 @@ public record HandshakeInfo(
         if (now.cluster() != null) {
             hello.setCluster(Uuids.bytes(now.cluster()));
         }
+        Configuration configuration = now.membership().configuration();
+        Member stored = configuration == null ? null : configuration.member(now.self());
+        if (stored != null && !stored.address().equals(now.address())) {
+            hello.setStoredAddress(stored.address());
+        }
         return hello;
     }
 

@@ -96,7 +96,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     private List<String> joinAddresses = List.of();
     private boolean open;
 
-    private record Announcement(String address, Channel channel) {}
+    /** What a replica has said over a channel: where it is, and where its configuration has it. */
+    record Announcement(String address, String stored, Channel channel) {}
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
@@ -384,9 +385,9 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      * unknown replica gets a link, because it may be a member in a configuration that this node has
      * not received yet.
      */
-    void met(ReplicaId replica, String address, PeerCapabilities capabilities, Channel channel) {
+    void met(ReplicaId replica, Announcement announcement, PeerCapabilities capabilities) {
         dialer.events().met(replica, capabilities);
-        announce(replica, new Announcement(address, channel));
+        announce(replica, announcement);
         PeerLink peer = peers.get(replica);
         TemporaryLink callBack = callBacks.get(replica);
         if (peer != null) {
@@ -395,7 +396,17 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         } else if (callBack != null) {
             callBack.link.peerConnected();
         } else {
-            callBack(replica, address);
+            callBack(replica, announcement.address);
+        }
+    }
+
+    /** A stranger with two addresses may have moved, or may advertise a wrong one. */
+    private void tryOtherAddress(ReplicaId replica, Announcement own) {
+        TemporaryLink callBack = callBacks.get(replica);
+        if (callBack != null && callBack.link.hasFailed() && !peers.containsKey(replica)) {
+            callBack(
+                    replica,
+                    callBack.link.address().equals(own.address) ? own.stored : own.address);
         }
     }
 
@@ -525,6 +536,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         reportHealth();
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
         callBacks.values().removeIf(callBack -> !callBack.tick());
+        announced.forEach(this::tryOtherAddress);
         for (PeerLink link : List.copyOf(joinLinks)) {
             if (link.wasRefused() || dialer.local().cluster() != null) {
                 link.close();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerHealth;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
@@ -261,6 +262,15 @@ final class SimLinks {
     private void fail(Link link, String why) {
         link.open = null;
         link.problem = why;
+        if (link.configured == null && link.announced != null && isCalling(link)) {
+            NodeStatus caller = world.node(link.peer.node()).status();
+            Configuration own = caller == null ? null : caller.membership().configuration();
+            Member stored = own == null ? null : own.member(link.peer);
+            link.redirect(
+                    stored != null && link.address.equals(link.announced)
+                            ? stored.address()
+                            : link.announced);
+        }
     }
 
     private void calledBy(ReplicaId peer, String address) {
