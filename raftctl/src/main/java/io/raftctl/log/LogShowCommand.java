@@ -254,7 +254,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         long next = first;
         while (next <= end) {
             byte[] records = records(log, next, RemoteLog.PAGE_BYTES, stats);
-            long after = rows.decoder.read(records, next, log::recordsIfKept, entry -> {
+            long after = rows.decoder.read(records, next, log.past(), entry -> {
                 if (entry.index() <= end) {
                     rows.add(new LogRow(entry, entry.index() <= stats.getCommitIndex()));
                 }
@@ -342,8 +342,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             Path directory, long first, LogDecoder decoder, Consumer<LogEntry> show) {
         try (StoppedArchive archive = StoppedArchive.open(directory, globals().delayedProgress())) {
             long oldest = archive.reach().getFirstIndex();
-            LogDecoder.Past past = (index, maxBytes) ->
-                    index < oldest ? new byte[0] : archive.records(index, maxBytes);
+            LogDecoder.Past past = archive.past();
             for (long next = Math.max(oldest, first);
                     next < archive.logStart() && next <= end(); ) {
                 next = decoder.read(archive.records(next), next, past, show);

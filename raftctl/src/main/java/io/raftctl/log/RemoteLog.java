@@ -2,6 +2,8 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.KeptPast;
+import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.ClusterClient;
@@ -14,6 +16,7 @@ import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.LogVerify;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
 import java.io.Closeable;
@@ -61,16 +64,44 @@ final class RemoteLog implements Closeable {
         return ask(request).response().getStatus();
     }
 
-    /** Reads a page from the log, or else from the archive. It is empty if neither has it. */
-    byte[] recordsIfKept(long from, int maxBytes) {
-        LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
-        Outcome outcome = send(Request.newBuilder().setLogRead(read));
-        if (outcome.code() == ErrorCode.INVALID) {
-            outcome = send(
-                    Request.newBuilder().setArchiveRead(ArchiveRead.newBuilder().setLog(read)));
-        }
+    /** Returns what the node has in its log or its archive. */
+    LogDecoder.Past past() {
+        return new KeptPast() {
+            @Override
+            public byte[] records(long from, int maxBytes) {
+                LogRead read =
+                        LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
+                Outcome outcome = send(Request.newBuilder().setLogRead(read));
+                return bodyIfKept(
+                        outcome.code() == ErrorCode.INVALID
+                                ? askArchive(ArchiveRead.newBuilder().setLog(read))
+                                : outcome);
+            }
+
+            @Override
+            protected List<SnapshotInfo> bases() {
+                return askArchive(ArchiveRead.newBuilder())
+                        .response()
+                        .getArchive()
+                        .getBasesList();
+            }
+
+            @Override
+            protected byte[] startOfBase(long index) {
+                ArchiveRead.Builder read = ArchiveRead.newBuilder();
+                read.getSnapshotBuilder().setIndex(index).setMaxBytes(PAGE_BYTES);
+                return bodyIfKept(askArchive(read));
+            }
+        };
+    }
+
+    private Outcome askArchive(ArchiveRead.Builder read) {
+        return send(Request.newBuilder().setArchiveRead(read));
+    }
+
+    private static byte[] bodyIfKept(Outcome outcome) {
         return switch (outcome.code()) {
-            case INVALID, NOT_FOUND, CORRUPT, FAILED, BUSY -> new byte[0];
+            case INVALID, NOT_FOUND, CORRUPT, FAILED, BUSY, DENIED -> new byte[0];
             default -> Failure.check(outcome).body().toByteArray();
         };
     }

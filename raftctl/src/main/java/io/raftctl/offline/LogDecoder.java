@@ -5,6 +5,7 @@ import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.SnapshotPoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * term, and what a configuration changes. If it begins in the middle, it looks those entries up.
  */
 public final class LogDecoder {
-    /** The search for the previous configuration ends once it has read this much. */
-    private static final long MAX_SEARCH_BYTES = 32 << 20;
 
     private static final int PAGE_BYTES = 1 << 20;
     private static final int MAX_STEP = 8192;
@@ -29,6 +28,13 @@ public final class LogDecoder {
 
         /** Returns the records from an index on, or none if they cannot be read. */
         byte[] records(long from, int maxBytes);
+
+        /**
+         * Returns the point of the newest snapshot before an index, or null if none can be read.
+         */
+        default @Nullable SnapshotPoint baseBefore(long index) {
+            return null;
+        }
     }
 
     private final @Nullable WrittenKeys keys;
@@ -65,7 +71,7 @@ public final class LogDecoder {
         for (Entry entry : page(past, index, 1)) {
             accept(entry, past, unused -> {});
             leader(entry, past);
-            lookUpConfiguration(past);
+            lookUpConfiguration(index + 1, past);
         }
     }
 
@@ -79,7 +85,7 @@ public final class LogDecoder {
         boolean configures = entry.type() == EntryType.CONFIGURATION;
         if (keys == null || keys.matches(entry)) {
             if (configures) {
-                lookUpConfiguration(past);
+                lookUpConfiguration(entry.index(), past);
             }
             to.accept(LogEntry.of(entry, leader(entry, past), configuration));
         }
@@ -122,21 +128,30 @@ public final class LogDecoder {
         return first;
     }
 
-    /** Searches backwards in growing steps, and in smaller ones where the past ends. */
-    private void lookUpConfiguration(Past past) {
-        long bytes = 0;
-        for (long step = 1; seenFrom > 1 && step > 0 && bytes < MAX_SEARCH_BYTES; ) {
-            long from = Math.max(1, seenFrom - step);
+    /** Finds the configuration before an index: in the log, or else in the snapshot before that. */
+    private void lookUpConfiguration(long index, Past past) {
+        SnapshotPoint base = seenFrom > 1 ? past.baseBefore(index) : null;
+        searchBackTo(base == null ? 1 : base.index() + 1, past);
+        if (base != null && seenFrom > 0 && seenFrom <= base.index() + 1) {
+            configuration = base.configuration();
+            seenFrom = 0;
+        }
+    }
+
+    /** Searches in growing steps, and in smaller ones where the past ends. */
+    private void searchBackTo(long first, Past past) {
+        for (long step = 1; seenFrom > first && step > 0; ) {
+            long from = Math.max(first, seenFrom - step);
             long next = from;
             Entry newest = null;
-            while (next < seenFrom && bytes < MAX_SEARCH_BYTES) {
+            while (next < seenFrom) {
                 List<Entry> page = page(past, next, (int) Math.min(PAGE_BYTES, step * 256));
                 if (page.isEmpty()) {
                     break;
                 }
                 for (Entry entry : page) {
                     if (entry.index() < seenFrom) {
-                        bytes += entry.length();
+
                         newest = entry.type() == EntryType.CONFIGURATION ? entry : newest;
                     }
                 }

@@ -3,6 +3,7 @@ package io.raftctl.offline;
 import io.raftd.files.ByteMeters;
 import io.raftd.node.port.Archive;
 import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.archive.ArchiveDirectory;
@@ -124,6 +125,28 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
             records.write(entry.buffer(), entry.offset(), entry.length());
         }
         return records.toByteArray();
+    }
+
+    public LogDecoder.Past past() {
+        ArchiveListed reach = reach();
+        return new KeptPast() {
+            @Override
+            public byte[] records(long from, int maxBytes) {
+                return from < reach.getFirstIndex()
+                        ? new byte[0]
+                        : StoppedArchive.this.records(from, maxBytes);
+            }
+
+            @Override
+            protected List<SnapshotInfo> bases() {
+                return reach.getBasesList();
+            }
+
+            @Override
+            protected byte[] startOfBase(long index) {
+                return snapshot(index, 0);
+            }
+        };
     }
 
     /** Reads the times of all committed entries from index {@code from} on. */

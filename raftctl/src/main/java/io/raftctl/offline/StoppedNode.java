@@ -4,6 +4,7 @@ import io.raftd.files.ByteMeters;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
@@ -18,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -82,20 +84,19 @@ public final class StoppedNode {
     /** Passes the entries through a decoder, which may have seen earlier ones. */
     public static Contents read(
             Path directory, ByteMeters meters, LogDecoder decoder, Consumer<LogEntry> entries) {
-        return scan(
-                directory,
-                meters,
-                true,
-                entry -> decoder.accept(entry, LogDecoder.Past.NONE, entries));
+        return scan(directory, meters, true, (entry, past) -> decoder.accept(entry, past, entries));
     }
 
     /** Verifies the directory as it is. */
     public static Contents check(Path directory, ByteMeters meters) {
-        return scan(directory, meters, false, entry -> {});
+        return scan(directory, meters, false, (entry, past) -> {});
     }
 
     private static Contents scan(
-            Path directory, ByteMeters meters, boolean asStarted, Consumer<Entry> entries) {
+            Path directory,
+            ByteMeters meters,
+            boolean asStarted,
+            BiConsumer<Entry, LogDecoder.Past> entries) {
         StoppedDirectory.checkIsDataDirectory(directory);
         try (DiskFiles files = StoppedDirectory.openToRead(directory, meters)) {
             Collector collector = new Collector(entries);
@@ -111,17 +112,34 @@ public final class StoppedNode {
         }
     }
 
-    private static final class Collector implements LogVisitor {
-        private final Consumer<Entry> entries;
+    private static final class Collector implements LogVisitor, LogDecoder.Past {
+        private final BiConsumer<Entry, LogDecoder.Past> entries;
         private final List<SegmentFile> segments = new ArrayList<>();
         private final List<Defect> damage = new ArrayList<>();
         private final List<String> crashLeftovers = new ArrayList<>();
         private @Nullable SegmentFile segment;
+        private @Nullable SnapshotPoint base;
         private long first;
         private long last;
 
-        Collector(Consumer<Entry> entries) {
+        Collector(BiConsumer<Entry, LogDecoder.Past> entries) {
             this.entries = entries;
+        }
+
+        @Override
+        public void base(SnapshotPoint point) {
+            base = point;
+        }
+
+        @Override
+        public @Nullable SnapshotPoint baseBefore(long index) {
+            return base != null && base.index() < index ? base : null;
+        }
+
+        /** The scan has passed on all earlier records. */
+        @Override
+        public byte[] records(long from, int maxBytes) {
+            return new byte[0];
         }
 
         @Override
@@ -135,7 +153,7 @@ public final class StoppedNode {
         public void record(Entry entry, long position) {
             first = first == 0 ? entry.index() : first;
             last = entry.index();
-            entries.accept(entry);
+            entries.accept(entry, this);
         }
 
         @Override

@@ -61,6 +61,11 @@ public record DirectoryInspection(
         if (identity != null && cluster == null && !snapshots.isEmpty()) {
             visitor.defect(Defect.damage(Identity.FILE, 0, DirectoryRecovery.NO_CLUSTER));
         }
+        Snapshot newest =
+                snapshots.isEmpty() ? null : snapshots.get(snapshots.size() - 1).snapshot();
+        if (newest != null) {
+            visitor.base(newest.point());
+        }
         LogScan.run(disk, logStart(cluster, snapshots), visitor);
         if (identity != null
                 && cluster != null

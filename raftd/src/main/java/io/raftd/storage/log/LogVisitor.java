@@ -1,6 +1,7 @@
 package io.raftd.storage.log;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.Defect;
 
 /**
@@ -8,6 +9,9 @@ import io.raftd.storage.file.Defect;
  * Positions are byte offsets in the current segment file.
  */
 public interface LogVisitor {
+    /** Receives the point of the newest snapshot before all else, if that is intact. */
+    default void base(SnapshotPoint point) {}
+
     /** Starts a segment that has a valid header and a file size of {@code bytes}. */
     void segment(SegmentHeader header, long bytes);
 
