@@ -49,13 +49,12 @@ final class Revisions {
                             "Searching revision " + revision);
             state.applyUntil(revision, log.records(state.index() + 1, Mistake.PAGE_BYTES));
         }
-        if (state.revision() != revision) {
+        // An entry that expires keys can make several revisions.
+        if (state.revision() < revision) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
-                            "no write made revision " + revision
-                                    + (state.revision() < revision
-                                            ? ": the newest is " + state.revision()
-                                            : ""))
+                            "no write made revision " + revision + ": the newest is "
+                                    + state.revision())
                     .withNext(Step.run("log", "show", "--last", "10"));
         }
         return state.index();
