@@ -153,7 +153,10 @@ public final class RoleHistory {
         Long polledMs = state.polledMs();
         if (polledMs != null) {
             signs.replaceAll(sign -> sign.at(Math.min(sign.timeMs, polledMs)));
-            add(polledMs, Role.of(node, !state.isSilent()));
+            Role role = Role.of(node, !state.isSilent());
+            String leader = state.polled() == null ? null : state.polled().leader();
+            boolean deposed = role == Role.LEADER && leader != null && !leader.equals(name);
+            add(polledMs, deposed ? Role.FOLLOWER : role);
         }
     }
 

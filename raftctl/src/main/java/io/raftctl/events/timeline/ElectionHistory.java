@@ -45,6 +45,7 @@ public record ElectionHistory(
             Optional.ofNullable(after.quorumLoss()).ifPresent(changes::add);
             leaderships.add(after.loss.leadership());
             outages.addAll(after.outages());
+            splits.addAll(HealedSplit.within(elections.get(i).events()));
             Optional.ofNullable(HealedSplit.of(after, next, terms)).ifPresent(splits::add);
             before = after;
         }

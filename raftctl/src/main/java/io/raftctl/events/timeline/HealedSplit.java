@@ -2,21 +2,61 @@ package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a network split that cost a leader its quorum.
+ * The end of a network split.
  *
- * @param rejoined the event in which the deposed leader learned who leads now
+ * @param rejoined the event in which the deposed leader, or else the first follower, learned who
+ *     leads now
  * @param repairs the events in which it, and the nodes on its side, replaced the end of their logs
  * @param caughtUp whether the deposed leader is known to have an entry of a later term
+ * @param followers if the leader has stayed, the events in which the others heard it again
  */
-public record HealedSplit(NodeEvent rejoined, List<NodeEvent> repairs, boolean caughtUp) {
+public record HealedSplit(
+        NodeEvent rejoined, List<NodeEvent> repairs, boolean caughtUp, List<NodeEvent> followers) {
     /** A node that learns of an election within this time was not out of the winner's reach. */
     private static final long REACH_MS = 1000;
+
+    /** Nodes that return within this time of each other were on one side. */
+    private static final long TOGETHER_MS = 3000;
+
+    private HealedSplit(NodeEvent rejoined, List<NodeEvent> repairs, boolean caughtUp) {
+        this(rejoined, repairs, caughtUp, List.of());
+    }
+
+    /** Returns the healings of a term whose leader kept its quorum. */
+    static List<HealedSplit> within(TermEvents term) {
+        Map<String, NodeEvent> lost = new HashMap<>();
+        List<List<NodeEvent>> sides = new ArrayList<>();
+        String leader = term.leader();
+        for (NodeEvent e : term.all(each -> true)) {
+            if (e.is(EventType.STARTED) || e.is(EventType.PAUSED)) {
+                lost.keySet().removeIf(node -> node.equals(e.node()) || e.node().equals(leader));
+            } else if (e.is(EventType.LEADER_CHANGED) && e.leader() == null) {
+                lost.put(e.node(), e);
+            } else if (e.is(EventType.LEADER_CHANGED)) {
+                NodeEvent since = lost.remove(e.node());
+                if (since != null && e.timeMs() > since.timeMs() + REACH_MS) {
+                    if (sides.isEmpty()
+                            || e.timeMs()
+                                    > sides.get(sides.size() - 1).get(0).timeMs() + TOGETHER_MS) {
+                        sides.add(new ArrayList<>());
+                    }
+                    sides.get(sides.size() - 1).add(e);
+                }
+            }
+        }
+        return sides.stream()
+                .map(side -> new HealedSplit(side.get(0), List.of(), true, side))
+                .toList();
+    }
 
     /** Returns the healing, or null unless the former leader was cut off and has come back. */
     static @Nullable HealedSplit of(
@@ -70,11 +110,19 @@ public record HealedSplit(NodeEvent rejoined, List<NodeEvent> repairs, boolean c
         return e.term() == rejoined.term()
                 && (e.equals(rejoined)
                         || repairs.contains(e)
-                        || e.is(EventType.QUORUM_REGAINED) && follows(e, rejoined));
+                        || followers.contains(e)
+                        || e.is(EventType.QUORUM_REGAINED)
+                                && follows(e, rejoined)
+                                && followers.isEmpty());
     }
 
     /** Returns text such as "n1 stepped down, n1 and n2 dropped 91 entries". */
     public String detail() {
+        if (!followers.isEmpty()) {
+            List<String> nodes =
+                    followers.stream().map(NodeEvent::node).distinct().sorted().toList();
+            return Phrases.and(nodes) + " found " + rejoined.leader() + " still leading";
+        }
         return rejoined.node() + " stepped down" + (caughtUp ? ", " + dropped() : "");
     }
 

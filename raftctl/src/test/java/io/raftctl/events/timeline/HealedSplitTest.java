@@ -50,6 +50,15 @@ class HealedSplitTest {
     }
 
     @Test
+    void followersThatReturnToTheirLeaderAreOneHealing() {
+        List<String> side = List.of("n3", "n4", "n5");
+        side.forEach(node -> journals.follows(node, "n2", 2).event(node, "leader_changed", 2));
+        journals.pause(12_000).event("n5", "started", 2);
+        side.forEach(node -> journals.follows(node, "n2", 2));
+        assertThat(told()).containsExactly("n3 and n4 found n2 still leading");
+    }
+
+    @Test
     void restartIsNoHealing() {
         journals.event("n1", "started", 1);
         heals();
