@@ -248,6 +248,16 @@ final class DiskQueue {
         }
     }
 
+    /** Does the same for a node without a log, which has no files to check. */
+    void probeWithoutLog() {
+        if (watch.wantsProbe()) {
+            run(() -> {
+                ports.storage().probe();
+                return watch::synced;
+            });
+        }
+    }
+
     private boolean isCheckDue() {
         return watch.now() - checkedAt >= CHECK_INTERVAL;
     }

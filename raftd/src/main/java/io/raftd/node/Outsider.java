@@ -111,6 +111,9 @@ final class Outsider {
         } else if (discovery != null && discovery.mayRebuild()) {
             rebuild(damage);
         }
+        if (!entering) {
+            disk.probeWithoutLog();
+        }
     }
 
     long nextTurn(long now) {

@@ -64,6 +64,7 @@ public final class DataDirectory implements Storage {
 
     private @Nullable SegmentedLog log;
     private volatile @Nullable LogUsage stats;
+    private volatile boolean lacksRoomForLog;
 
     /**
      * Storage settings.
@@ -138,6 +139,7 @@ public final class DataDirectory implements Storage {
                 room.survey(),
                 () -> snapshots.hasLackedRoom() || isFull());
         snapshots.archive(options.retention.isOn());
+        measureWithoutLog();
     }
 
     /**
@@ -419,10 +421,20 @@ public final class DataDirectory implements Storage {
     @Override
     public void probe() {
         idle();
+        if (log == null) {
+            measureWithoutLog();
+            disk.fsyncDirectory(ROOT);
+            return;
+        }
         // On a full copy-on-write file system, even an overwrite would fail.
         if (hardState != null && !isFull()) {
             hardState.rewrite();
         }
+    }
+
+    /** A node that waits to be added must not seem fit, only to end when it creates its log. */
+    private void measureWithoutLog() {
+        lacksRoomForLog = disk.freeBytes() < DiskRoom.SLACK_BYTES;
     }
 
     @Override
@@ -504,7 +516,7 @@ public final class DataDirectory implements Storage {
     @Override
     public boolean isFull() {
         LogUsage last = stats;
-        return last != null && last.full() || room.isExhausted();
+        return (last == null ? lacksRoomForLog : last.full()) || room.isExhausted();
     }
 
     @Override

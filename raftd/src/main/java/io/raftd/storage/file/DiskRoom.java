@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  */
 public final class DiskRoom {
     /** Left for small files, and for the file system's own blocks. */
-    private static final long SLACK_BYTES = 64 << 10;
+    public static final long SLACK_BYTES = 64 << 10;
 
     private final DiskSurvey survey = new DiskSurvey();
     private final long marginBytes;
