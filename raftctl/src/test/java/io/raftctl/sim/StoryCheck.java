@@ -215,6 +215,9 @@ final class StoryCheck {
                         .allMatch(peer -> real.apart.contains(Set.of(node, world.node(peer))));
             case "down", "stopped", "paused" ->
                 (downtime.hasJournal(node) ? real.down : real.troubled).contains(node);
+            case "unanswered" ->
+                nodes(factor).anyMatch(real.troubled::contains)
+                        || real.apart.stream().anyMatch(pair -> pair.contains(node));
             case "silent" ->
                 real.troubled.contains(node)
                         || real.apart.stream().anyMatch(pair -> pair.contains(node));

@@ -63,6 +63,8 @@ final class Obstacles {
                                 spokeSoon(loss.former.leader(), voter, loss.lastCommitMs()))) {
             // The leader has missed even a voter that was there, so it may have paused itself.
             apart.clear();
+            found.removeIf(factor -> factor.kind() == Kind.SILENT
+                    && spokeSoon(loss.former.leader(), factor.node(), loss.lastCommitMs()));
         }
         readCampaigns();
         Set<String> explained = found.stream()
@@ -215,15 +217,22 @@ final class Obstacles {
                                     .filter(factor -> separates(factor, leader, voter)
                                             || separates(factor, voter, leader));
                 })
+                .filter(factor -> factor.kind() != Kind.SILENT
+                        || found.contains(factor)
+                        || !spokeSoon(leader, factor.node(), loss.lastCommitMs()))
                 .distinct()
                 .toList();
+        if (!ofVoters.isEmpty() || loss.silent().isEmpty()) {
+            return ofVoters;
+        }
         // A leader with a fault of its own is no witness to its links.
-        return ofVoters.isEmpty() && !loss.silent().isEmpty()
-                ? found.stream()
-                        .filter(factor ->
-                                factor.node().equals(leader) && ABSENT.contains(factor.kind()))
-                        .toList()
-                : ofVoters;
+        List<OutageFactor> own = found.stream()
+                .filter(factor -> factor.node().equals(leader) && ABSENT.contains(factor.kind()))
+                .toList();
+        // Otherwise either end may have paused, too briefly for its journal.
+        return !own.isEmpty()
+                ? own
+                : List.of(new OutageFactor(leader, Kind.UNANSWERED, loss.silent()));
     }
 
     private static boolean separates(OutageFactor factor, String one, String other) {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Something that began, prolonged or ended an outage.
  *
- * @param peers the nodes from which {@code node} was cut off, and otherwise empty
+ * @param peers the nodes from which {@code node} was cut off or got no answer, and otherwise empty
  */
 public record OutageFactor(String node, Kind kind, List<String> peers) {
     /** What was the matter with a node, in the words for the fault and for its end. */
@@ -19,6 +19,8 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         CUT_OFF(" was cut off from ", " reached "),
         /** The node did not answer, and the journals do not show why. */
         SILENT(" did not answer", " answered again"),
+        /** The journals do not show which end was at fault. */
+        UNANSWERED(" got no answer from ", " heard from "),
         DISK_STALLED("'s disk was stalled", "'s disk answered again"),
         DISK_FULL("'s disk was full", "'s disk had space again"),
         REBUILDING(" had lost its log", " had rebuilt its log"),
