@@ -79,10 +79,11 @@ public final class Causes {
         };
     }
 
-    /** The advice for a missing member also deals with the empty node at its address. */
+    /** The advice for a missing or moved member also deals with the empty node at its address. */
     private static boolean occupiesAddress(Finding missing, Finding newcomer) {
-        Object address = missing.evidence().get("address");
-        return missing.code() == FindingCode.UNREACHABLE
+        boolean moved = missing.code() == FindingCode.MOVED;
+        Object address = missing.evidence().get(moved ? "configAddress" : "address");
+        return (moved || missing.code() == FindingCode.UNREACHABLE)
                 && newcomer.code() == FindingCode.AUTOPILOT_BLOCKED
                 && address != null
                 && address.equals(newcomer.evidence().get("address"));

@@ -5,6 +5,7 @@ import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
@@ -200,8 +201,7 @@ public record MemberAdvice(ClusterView view) {
                 .flatMap(node -> Stream.ofNullable(node.status()))
                 .filter(leaving -> view.members().stream()
                         .flatMap(member -> Stream.ofNullable(member.status()))
-                        .flatMap(member -> member.getBrokenLinksList().stream())
-                        .anyMatch(link -> link.getDisk().equals(leaving.getDisk())))
+                        .anyMatch(member -> misses(member, leaving) || misses(leaving, member)))
                 .findFirst()
                 .map(leaving -> List.of(Step.deed(
                                 Deed.MEND_LINK,
@@ -209,6 +209,11 @@ public record MemberAdvice(ClusterView view) {
                                         + ", whose removal is unfinished",
                                 leaving.getNode())
                         .thenRun("wait", "leader")));
+    }
+
+    private static boolean misses(Status from, Status to) {
+        return from.getBrokenLinksList().stream()
+                .anyMatch(link -> link.getDisk().equals(to.getDisk()));
     }
 
     private static Step start(NodeView node) {
