@@ -24,6 +24,10 @@ record CauseCheck(Truth truth, Workstation raftctl) {
             List.of("UNREACHABLE", "LOST_DISK", "DAMAGED", "REMOVED_ANSWERS");
     private static final List<String> NO_SPACE = List.of("ALARM", "LOW_DISK");
 
+    /** A freeze hits several nodes, and no report says that a node has died of its small heap. */
+    private static final List<Troubles.Kind> HAS_SEVERAL_CAUSES =
+            List.of(Troubles.Kind.FREEZE, Troubles.Kind.SMALL_HEAP);
+
     /** {@code only} is the one trouble that the cluster has had, or null if more has happened. */
     void check(Troubles.@Nullable Kind only) {
         truth.troubles().awaitSteady();
@@ -38,7 +42,7 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         }
         Violation.unless(
                 only == null
-                        || only == Troubles.Kind.FREEZE
+                        || HAS_SEVERAL_CAUSES.contains(only)
                                 && causes.stream()
                                         .allMatch(cause -> names(List.of(cause), codes(only)))
                         || causes.isEmpty()

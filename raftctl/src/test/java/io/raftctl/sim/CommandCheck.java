@@ -5,6 +5,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
@@ -59,7 +60,7 @@ final class CommandCheck {
     }
 
     private Workstation.Result attempt(Order order) {
-        boolean safe = order.isSafe().getAsBoolean();
+        boolean safe = order.isSafe().getAsBoolean() && !truth.troubles().hasAutopilotJustActed();
         List<String> words = new ArrayList<>(order.words());
         long patience = Workstation.PATIENCE;
         if (Stream.of("add", "replace", "reconfigure").anyMatch(words::contains)) {
@@ -67,7 +68,9 @@ final class CommandCheck {
             words.addAll(safe && truth.isSlow() ? List.of() : List.of("--stall-timeout", "5s"));
             patience = !truth.isSlow() ? patience : safe ? 5 * patience : patience / 4;
         }
-        int changesBefore = changes;
+        // A joint change ends by itself, and was approved before the troubles since.
+        int changesBefore =
+                changes + (truth.configurations().anyMatch(Configuration::isJoint) ? 1 : 0);
         boolean hadRoom = world.leader() != null && !isFull();
         startedAt = world.events().now();
         Workstation.Result result = raftctl.run(words, patience);

@@ -89,6 +89,11 @@ final class Troubles {
         return actedAt + 5 * SECOND > time;
     }
 
+    /** Returns whether the nodes may still be connecting after an autopilot's step. */
+    boolean hasAutopilotJustActed() {
+        return actedAt + SECOND / 2 > world.events().now();
+    }
+
     void awaitSteady() {
         world.events().run(changedAt + GRACE);
     }
@@ -141,7 +146,7 @@ final class Troubles {
                 node.heap(new StateBudget(limit, false, limit));
                 restartAt(node, node.address());
             }
-            case CLOCK_JUMP -> node.wallOffset(random.between(-3_600_000, 3_600_000));
+            case CLOCK_JUMP -> node.clocks().wallOffset(random.between(-3_600_000, 3_600_000));
         }
     }
 

@@ -126,6 +126,16 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         return !writer.commitsWithin(SECOND);
     }
 
+    /** An idle leader with a hung disk commits on its followers' disks, until it gives up. */
+    private boolean beginsToStall() {
+        SimNode leader = truth.world().leader();
+        if (leader == null || !leader.isDiskHung()) {
+            return false;
+        }
+        truth.world().run(3 * SECOND);
+        return !writer.commitsWithin(SECOND);
+    }
+
     private void checkTolerance(Workstation.Result health) {
         int spare = health.json().getAsJsonObject("quorum").get("canLose").getAsInt();
         List<Member> voters = new ArrayList<>(truth.voters());
@@ -139,6 +149,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                     truth.isSlow()
                             || !writer.commitsWithin(SECOND)
                             || beginsToRefuse(health)
+                            || beginsToStall()
                             || truth.troubles().hasAutopilotActedSince(health.startedAt()),
                     "The verdict is too bad: a write commits: %s",
                     health);
