@@ -166,7 +166,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                     node.heap(null);
                     start(node);
                 }
-                case SET_CLOCK -> node.wallOffset(0);
+                case SET_CLOCK -> node.clocks().wallOffset(0);
                 case RECOVER -> throw new IllegalArgumentException("a recovery ends the run");
             }
             done |= deed != Deed.START || node.isUp() && !isEmpty(node);

@@ -98,7 +98,7 @@ class CoordinationScenarioTest {
     @Test
     void jumpOfClusterTimeDoesNotEndALease() {
         SimNode fast = cluster.followers().get(0);
-        fast.clockFaster(0.1);
+        fast.clocks().faster(0.1);
         cluster.run(60 * SECOND);
         putExpiring(3000);
         long before = machine().clusterTimeMs();

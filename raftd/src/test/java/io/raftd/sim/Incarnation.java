@@ -217,7 +217,7 @@ final class Incarnation implements NodeHost {
 
     @Override
     public long wallTimeMs() {
-        return machine.wallTimeMs();
+        return machine.clocks().wallTimeMs();
     }
 
     @Override
@@ -300,7 +300,7 @@ final class Incarnation implements NodeHost {
 
     @Override
     public long nanoTime() {
-        return machine.clock().at(world.events().now());
+        return machine.clocks().monotonic().at(world.events().now());
     }
 
     void die() {
@@ -507,7 +507,7 @@ final class Incarnation implements NodeHost {
         noteDiskFault();
 
         try {
-            node.turn(nanoTime(), machine.wallTimeMs());
+            node.turn(nanoTime(), machine.clocks().wallTimeMs());
         } catch (StorageFailure failure) {
             die();
             machine.ended(failure);
@@ -546,7 +546,8 @@ final class Incarnation implements NodeHost {
     /** Fails if an idle node keeps asking for an immediate next turn. */
     private void checkNoBusyLoop(@Nullable NodeStatus before, NodeStatus after) {
         boolean idle = !hadInput
-                && machine.clock().when(node.nextTurn()) <= world.events().now()
+                && machine.clocks().monotonic().when(node.nextTurn())
+                        <= world.events().now()
                 && before != null
                 && before.log().equals(after.log());
         hadInput = false;
@@ -560,7 +561,7 @@ final class Incarnation implements NodeHost {
     }
 
     void planWake() {
-        long next = machine.clock().when(node.nextTurn());
+        long next = machine.clocks().monotonic().when(node.nextTurn());
         if (next <= world.events().now()) {
             requestTurn();
         } else if (next < wakeAt) {
@@ -574,7 +575,7 @@ final class Incarnation implements NodeHost {
             return;
         }
         wakeAt = Long.MAX_VALUE;
-        if (machine.clock().when(node.nextTurn()) <= world.events().now()) {
+        if (machine.clocks().monotonic().when(node.nextTurn()) <= world.events().now()) {
             requestTurn();
         } else {
             planWake();

@@ -67,7 +67,7 @@ class LeaseScenarioTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, -0.16})
     void noReadIsStaleWhenALeaderIsCutOff(double slower) {
-        old.clockFaster(slower);
+        old.clocks().faster(slower);
         cluster.run(SECOND);
         cluster.write();
         cluster.isolate(old);

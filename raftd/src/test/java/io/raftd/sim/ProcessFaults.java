@@ -245,13 +245,13 @@ final class ProcessFaults {
 
     static void clockRate(FaultInstance fault) {
         SimNode node = fault.victim();
-        node.clockFaster((2 * fault.random().unit() - 1) * SimPlan.MAX_RATE_ERROR);
+        node.clocks().faster((2 * fault.random().unit() - 1) * SimPlan.MAX_RATE_ERROR);
         fault.tookEffect();
-        fault.undo(() -> node.clockFaster(0));
+        fault.undo(() -> node.clocks().faster(0));
     }
 
     static void wallClockJump(FaultInstance fault) {
-        fault.victim().wallOffset(fault.random().between(-HOUR, HOUR));
+        fault.victim().clocks().wallOffset(fault.random().between(-HOUR, HOUR));
         fault.tookEffect();
     }
 

@@ -133,9 +133,9 @@ class SessionScenarioTest {
     private void shiftClock(SimNode node, int hours) {
         long hour = 3600 * SECOND;
         cluster.nodes().forEach(SimNode::kill);
-        cluster.nodes().forEach(n -> n.clock(new SimClock(10 * hour, 0)));
-        node.clock(new SimClock((10 + hours) * hour, 0));
-        node.wallOffset(hours * 3_600_000L);
+        cluster.nodes().forEach(n -> n.clocks().monotonic(new SimClock(10 * hour, 0)));
+        node.clocks().monotonic(new SimClock((10 + hours) * hour, 0));
+        node.clocks().wallOffset(hours * 3_600_000L);
         cluster.nodes().forEach(SimNode::start);
         cluster.world().settle();
     }

@@ -35,14 +35,10 @@ public final class SimNode {
     private final SimFiles files;
     private final SimCommandLine commandLine;
     private SimDamage damage;
-    private SimClock clock = new SimClock(0, 0);
-    private double drift;
-    private long wallOffsetMs;
+    private final SimClocks clocks;
     private long diskLatency = DISK_LATENCY;
     private @Nullable Incarnation process;
     private boolean paused;
-    /** The frozen clock reading while the machine is suspended, or null. */
-    private @Nullable Long asleepAt;
 
     private boolean joined;
     private boolean lost;
@@ -73,6 +69,7 @@ public final class SimNode {
         this.listed = listed;
         this.address = listed.address();
         this.commandLine = new SimCommandLine(world, this);
+        this.clocks = new SimClocks(world, this);
         this.random = world.random().fork(listed.node());
         this.files = new SimFiles(random.fork("files"), world.crashPoints());
         damage = new SimDamage(world, this, files);
@@ -153,8 +150,8 @@ public final class SimNode {
         return damage;
     }
 
-    SimClock clock() {
-        return clock;
+    public SimClocks clocks() {
+        return clocks;
     }
 
     public boolean isPaused() {
@@ -164,10 +161,6 @@ public final class SimNode {
     /** Records that an input arrived while the process was paused. */
     void waited() {
         waitedFor.run();
-    }
-
-    long wallTimeMs() {
-        return Simulator.EPOCH_MS + world.events().now() / SimPlan.MILLISECOND + wallOffsetMs;
     }
 
     public long diskLatency() {
@@ -185,25 +178,6 @@ public final class SimNode {
 
     public SimFiles files() {
         return files;
-    }
-
-    void clock(SimClock next) {
-        clock = next;
-        drift = next.drift();
-    }
-
-    /** Makes the monotonic clock run faster than its usual speed by the fraction {@code rate}. */
-    void clockFaster(double rate) {
-        long now = world.events().now();
-        clock = SimClock.showing(clock.at(now), now, drift + rate);
-        if (process != null) {
-            process.planWake();
-        }
-    }
-
-    /** Sets the wall clock {@code ms} milliseconds ahead of true time. */
-    public void wallOffset(long ms) {
-        wallOffsetMs = ms;
     }
 
     /** Sets the mean disk latency in nanoseconds. Runs {@code onEffect} if the process is up. */
@@ -311,7 +285,7 @@ public final class SimNode {
         Violation.unless(process == null, "%s is already running", id());
         startedAt = world.events().now();
         paused = false;
-        asleepAt = null;
+        clocks.boot();
         damage.starting();
         files.takeFailed();
         try {
@@ -501,8 +475,8 @@ public final class SimNode {
     /** Suspends the machine, which pauses both the process and the monotonic clock. */
     void suspend(Runnable onEffect) {
         pause(onEffect);
-        if (paused && asleepAt == null) {
-            asleepAt = clock.at(world.events().now());
+        if (paused) {
+            clocks.sleep();
         }
     }
 
@@ -511,10 +485,7 @@ public final class SimNode {
         if (paused) {
             note("goes on");
             paused = false;
-            if (asleepAt != null) {
-                clock = SimClock.showing(asleepAt, world.events().now(), clock.drift());
-                asleepAt = null;
-            }
+            clocks.wake();
             if (process != null) {
                 process.resume();
             }

@@ -134,7 +134,7 @@ public final class Simulator {
         for (int i = 0; i < plan.nodes(); i++) {
             SimNode node = new SimNode(this, i, bootstrap.get(i));
             double drift = (2 * clocks.unit() - 1) * plan.clocks().drift();
-            node.clock(new SimClock(clocks.bits() >> 2, drift));
+            node.clocks().monotonic(new SimClock(clocks.bits() >> 2, drift));
             nodes.add(node);
         }
         this.founders = new Founders(this, bootstrap.subList(0, founders));
