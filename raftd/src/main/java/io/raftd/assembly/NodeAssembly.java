@@ -160,7 +160,7 @@ public final class NodeAssembly {
     /** Records the start, and begins the turns and the periodic checks. */
     public void start() {
         housekeeping.observe(node.status());
-        recorder.started(node.status());
+        recorder.started(node.status(), host.nanoTime(), host.wallTimeMs());
         host.requestTurn();
         host.schedule(this::check, CHECK_MS);
     }

@@ -68,7 +68,8 @@ public final class NodeRecorder {
         disk.recordFault(failure.kind().name().toLowerCase(Locale.ROOT), failure.getMessage());
     }
 
-    void started(NodeStatus status) {
+    void started(NodeStatus status, long nowNs, long wallTimeMs) {
+        clock.observe(nowNs, wallTimeMs);
         journal.started(status, version, notes);
         if (!mended.isEmpty()) {
             disk.recordMended(mended);
