@@ -146,7 +146,8 @@ public final class ChangeRequester implements Closeable {
 
     /** Fails if another data directory answers under the member's name. */
     void checkDisk(@Nullable NodeView member) {
-        if (member != null && MemberLookup.hasLostDisk(view, member)) {
+        if (member != null
+                && (MemberLookup.hasLostDisk(view, member) || hasNamesakeInItsPlace(member))) {
             List<Step> steps = new MemberAdvice(view).unreachable(member, true);
             throw new Failure(
                             ErrorCode.REFUSED,
@@ -154,6 +155,15 @@ public final class ChangeRequester implements Closeable {
                                     + " already, on another disk")
                     .withNext(steps.isEmpty() ? List.of(Step.run("doctor")) : steps);
         }
+    }
+
+    /** That node may be a neighbour's, so the member's disk need not be lost. */
+    private boolean hasNamesakeInItsPlace(NodeView member) {
+        return !member.isReachable()
+                && view.nodes().stream()
+                        .anyMatch(node -> node.isReachable()
+                                && node.name().equals(member.id())
+                                && node.address().equals(member.address()));
     }
 
     /** Polls the cluster again, so that the next change is checked against its present state. */
