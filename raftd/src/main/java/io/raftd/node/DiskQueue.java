@@ -228,10 +228,10 @@ final class DiskQueue {
         return !busy && isUsable() && (dirty || ports.storage().isFull());
     }
 
-    void idle() {
+    void idle(boolean hasLog) {
         dirty = false;
         Runnable report = reportCommitted();
-        attempt(isCheckDue(), () -> {}, () -> {
+        attempt(hasLog && isCheckDue(), () -> {}, () -> {
             report.run();
             ports.storage().idle();
             return () -> {};

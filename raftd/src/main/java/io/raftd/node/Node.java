@@ -268,8 +268,8 @@ public final class Node {
         if (cluster != null && !cluster.retiring) {
             disk.probeIfDue();
         }
-        if (cluster != null && disk.wantsIdle() && now - diskBusyAt >= IDLE_AFTER) {
-            disk.idle();
+        if (disk.wantsIdle() && now - diskBusyAt >= IDLE_AFTER) {
+            disk.idle(cluster != null);
         }
         ports.transport().flush();
     }
@@ -333,7 +333,7 @@ public final class Node {
             next = now + DiskQueue.RECHECK_INTERVAL;
         }
         long idle = diskBusyAt + IDLE_AFTER;
-        return cluster != null && disk.wantsIdle() && idle - next < 0 ? idle : next;
+        return disk.wantsIdle() && idle - next < 0 ? idle : next;
     }
 
     /** Returns when the core's next timer is due. For a candidate, that is its next attempt. */

@@ -415,6 +415,8 @@ public final class DataDirectory implements Storage {
             hint.write();
             log.idle();
             measured(log.stats());
+        } else {
+            measureWithoutLog();
         }
     }
 
@@ -422,7 +424,6 @@ public final class DataDirectory implements Storage {
     public void probe() {
         idle();
         if (log == null) {
-            measureWithoutLog();
             disk.fsyncDirectory(ROOT);
             return;
         }
