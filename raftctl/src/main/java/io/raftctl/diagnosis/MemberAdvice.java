@@ -346,6 +346,9 @@ public record MemberAdvice(ClusterView view) {
                     "restart " + id + " on an empty directory, because this one was removed",
                     id));
         }
+        if (newcomer.hasFullDisk(view)) {
+            return List.of(newcomer.freeDisk());
+        }
         String tooSmall = newcomer.sizeProblem(view);
         if (tooSmall != null) {
             return List.of(Step.note(tooSmall + "."), newcomer.addMemory());

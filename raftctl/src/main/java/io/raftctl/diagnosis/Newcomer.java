@@ -3,6 +3,7 @@ package io.raftctl.diagnosis;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.StateSize;
+import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
@@ -106,6 +107,22 @@ public record Newcomer(String id, String diskId, String address, long stateLimit
         return size == null
                 ? null
                 : new Capacity(size.bytes(), size.limit()).problem(id, stateLimit);
+    }
+
+    public static boolean hasFullDisk(Status node) {
+        return node.getCluster().isEmpty()
+                && node.getAlarmsList().contains(AlarmCode.NO_SPACE.word());
+    }
+
+    boolean hasFullDisk(ClusterView view) {
+        return view.nodes().stream()
+                .filter(node -> diskId.equals(node.diskId()))
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .anyMatch(Newcomer::hasFullDisk);
+    }
+
+    public Step freeDisk() {
+        return Step.deed(Deed.FREE_DISK, "free disk space for " + id, id);
     }
 
     public Step addMemory() {

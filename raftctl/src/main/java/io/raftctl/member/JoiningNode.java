@@ -195,6 +195,10 @@ record JoiningNode(Endpoint address, Status status) {
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {
             changes.checkConflict(asLearner(inPlace));
         }
+        if (Newcomer.hasFullDisk(status)) {
+            throw new Failure(ErrorCode.REFUSED, id() + " has no disk space left for a log")
+                    .withNext(newcomer().freeDisk());
+        }
         String tooSmall = newcomer().sizeProblem(changes.view());
         if (tooSmall != null) {
             throw new Failure(ErrorCode.REFUSED, tooSmall).withNext(newcomer().addMemory());

@@ -90,7 +90,10 @@ final class Outsider {
     }
 
     void receive(BootstrapMessage message) {
-        if (damage == null) {
+        // Without room for a log, the node would end. The leader repeats its admission.
+        boolean waits =
+                message instanceof BootstrapMessage.Admitted && ports.storage().isFull();
+        if (damage == null && !waits) {
             bootstrap.receive(message);
         }
     }

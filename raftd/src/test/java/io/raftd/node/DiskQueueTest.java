@@ -91,7 +91,7 @@ class DiskQueueTest {
         ports.runJobs();
         ports.deliverResults();
         disk.committed(ENTRY);
-        disk.idle();
+        disk.idle(true);
         ports.runJobs();
         ports.deliverResults();
         disk.write(write(2));
@@ -106,7 +106,7 @@ class DiskQueueTest {
         assertThat(disk.wantsIdle()).isFalse();
         disk.committed(ENTRY);
         assertThat(disk.wantsIdle()).isTrue();
-        disk.idle();
+        disk.idle(true);
         ports.runJobs();
         ports.deliverResults();
         disk.committed(ENTRY);
