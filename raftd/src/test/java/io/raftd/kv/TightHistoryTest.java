@@ -74,6 +74,12 @@ class TightHistoryTest {
         Run sentTo(long room) throws IOException {
             FiledStore follower = new FiledStore(new CrashableFiles());
             follower.disk.limit(room);
+            sendTo(follower);
+            node = restart(follower.disk.powerLost(), snapshot);
+            return this;
+        }
+
+        void sendTo(FiledStore follower) throws IOException {
             byte[] part = node.directory.send(index, 0, 5000);
             for (long back = 0;
                     part.length > 0 && follower.directory.receive(index, back, part); ) {
@@ -81,8 +87,6 @@ class TightHistoryTest {
                 part = node.directory.send(index, back, 5000);
             }
             follower.directory.markReceived(index);
-            node = restart(follower.disk.powerLost(), snapshot);
-            return this;
         }
 
         long oldest() {
@@ -132,7 +136,7 @@ class TightHistoryTest {
         assertThat(run.reach())
                 .isGreaterThanOrEqualTo(run.node.store.keys().history().limit());
         assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
-        assertThat(run.restarted().oldest()).isLessThanOrEqualTo(oldest);
+        assertThat(run.restarted().shrunkTo(room).oldest()).isLessThanOrEqualTo(oldest);
         assertThat(run.sentTo(100_000_000).oldest()).isLessThanOrEqualTo(oldest);
         assertThat(run.shrunkTo(room).restarted().reach())
                 .isGreaterThanOrEqualTo(FiledStore.BUFFER);
@@ -140,7 +144,7 @@ class TightHistoryTest {
 
     @ParameterizedTest
     @MethodSource("disks")
-    void smallReceiverGetsAsManyRevisionsAsAtLevelFour(Load load, int room) throws IOException {
+    void smallReceiverGetsItsWholeAllowance(Load load, int room) throws IOException {
         Run run = new Run(5, load).sentTo(room);
         run.node.disk.limit(room);
         long allowance = run.node.directory.share().allowance();
@@ -148,6 +152,28 @@ class TightHistoryTest {
         assertThat(run.reach()).isGreaterThanOrEqualTo(allowance);
         assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
         assertThat(run.sentTo(room).reach()).isGreaterThanOrEqualTo(allowance);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Load.class)
+    void excerptThatHasNoRoomBesideTheOldHistoryIsSavedAfterIt(Load load) throws IOException {
+        Run run = new Run(5, load);
+        FiledStore follower = new Run(5, Load.OVERWRITES).shrunkTo(400_000).node;
+        follower.disk.limit(follower.disk.used() + 3 * FiledStore.FILE + 1000);
+
+        run.sendTo(follower);
+        run.node = follower.load(run.snapshot);
+
+        assertThat(run.restarted().reach()).isGreaterThan(FiledStore.FILE);
+    }
+
+    @Test
+    void startOnAFullDiskWritesNothing() throws IOException {
+        Run run = new Run(5, Load.OVERWRITES).shrunkTo(100_000).restarted();
+        long oldest = run.oldest();
+
+        assertThat(run.shrunkTo(0).node.warnings).isEmpty();
+        assertThat(run.restarted().oldest()).isEqualTo(oldest);
     }
 
     @Test

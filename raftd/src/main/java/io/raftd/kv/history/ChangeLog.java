@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.node.port.Excerpt;
+import io.raftd.node.port.HistoryFiles;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -42,20 +43,22 @@ final class ChangeLog {
     private long lenderBytes;
 
     ChangeLog(HistorySpace space) {
-        this(space, new LenderCheck.Result(List.of(), 0, -1), 0);
+        this(space, new LenderCheck.Result(List.of(), 0, -1), HistoryFiles.Extent.NONE);
     }
 
-    /** Continues the given chunks, which are in the files and end at {@code end}. */
-    ChangeLog(HistorySpace space, LenderCheck.Result written, long end) {
+    /** Continues the given chunks, which are in the files. */
+    ChangeLog(HistorySpace space, LenderCheck.Result written, HistoryFiles.Extent stored) {
         this.space = space;
-        this.end = end;
+        end = stored.end();
         chunks = new ArrayList<>(written.chunks());
         writer = new ChunkWriter(space, end, this::evict);
         reads = new ReadQueue(space.files()::open, this::inHeap, this::failed);
         cache = new ChunkCache(reads, space.bufferBytes());
         intactFrom = written.needs();
         missingThrough = written.lostThrough();
-        lenderBytes = start() - intactFrom;
+        lenderBytes = intactFrom == start()
+                ? 0
+                : start() - Math.max(intactFrom, stored.first()) + stored.excerptBytes();
     }
 
     List<Chunk> chunks() {

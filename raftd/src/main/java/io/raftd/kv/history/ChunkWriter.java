@@ -158,11 +158,15 @@ final class ChunkWriter {
         IOException failure = null;
         try {
             space.files().deleteBefore(start);
-            if (lenders != null) {
-                space.files().replaceBy(lenders);
-            }
-            for (List<RecordedChange> changes : batch) {
-                store(changes);
+            try {
+                if (lenders != null) {
+                    space.files().replaceBy(lenders);
+                }
+            } finally {
+                // A snapshot may mark these changes, which would otherwise cost all before them.
+                for (List<RecordedChange> changes : batch) {
+                    store(changes);
+                }
             }
         } catch (IOException e) {
             failure = e;

@@ -53,9 +53,10 @@ public interface HistoryFiles {
      * A history ends at {@code end}, and starts somewhere from {@code first} to {@code certain}.
      *
      * @param complete whether no file in between is missing or too short
+     * @param excerptBytes the size of the excerpt that precedes {@code first}, or 0
      */
-    record Extent(long first, long certain, long end, boolean complete) {
-        public static final Extent NONE = new Extent(0, 0, 0, true);
+    record Extent(long first, long certain, long end, boolean complete, long excerptBytes) {
+        public static final Extent NONE = new Extent(0, 0, 0, true, 0);
     }
 
     Share share() throws IOException;

@@ -82,6 +82,10 @@ record ExcerptFile(long end, @Nullable Excerpt unsaved) {
         return length;
     }
 
+    long bytes(DataFiles files) throws IOException {
+        return end == 0 || unsaved != null ? 0 : files.size(name());
+    }
+
     long start(DataFiles files) throws IOException {
         return Excerpt.start(source(files));
     }

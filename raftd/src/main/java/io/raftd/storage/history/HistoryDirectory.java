@@ -75,7 +75,12 @@ public final class HistoryDirectory implements HistoryFiles {
      * a sieve once the disk is full.
      */
     private record Received(
-            long index, long start, long end, @Nullable HistorySieve sieve) {}
+            long index, long start, long end, @Nullable HistorySieve sieve) {
+        @Nullable
+        Excerpt lenders() {
+            return sieve == null || sieve.excerpt().pieces() == 0 ? null : sieve.excerpt();
+        }
+    }
 
     private record Mark(long index, long end) {
         String file() {
@@ -215,6 +220,10 @@ public final class HistoryDirectory implements HistoryFiles {
 
     @Override
     public void replaceBy(Excerpt lenders) throws IOException {
+        if (excerpt.equals(new ExcerptFile(lenders.end(), null))) {
+            // The new one was copied from it.
+            return;
+        }
         excerpt = new ExcerptFile(lenders.end(), lenders);
         save(lenders, 0);
         excerpt = new ExcerptFile(lenders.end(), null);
@@ -333,6 +342,7 @@ public final class HistoryDirectory implements HistoryFiles {
      */
     @Override
     public Extent rewind(long index) throws IOException {
+        Received arrived = received;
         received = null;
         deleted = 0;
         excerpt = ExcerptFile.NONE;
@@ -345,6 +355,9 @@ public final class HistoryDirectory implements HistoryFiles {
             excerpt = ExcerptFile.last(files, end - GAP, end);
             deleteExcerpts(other -> other != excerpt.end());
             deleteBetween(0, excerpt.end());
+            if (arrived != null && arrived.end == end) {
+                adopt(arrived.lenders());
+            }
             written = end;
             durable = end;
             List<Long> left = starts(files);
@@ -357,7 +370,19 @@ public final class HistoryDirectory implements HistoryFiles {
                     Math.max(first, excerpt.end()),
                     Math.min(end, first + fileBytes),
                     end,
-                    bytes == end - first);
+                    bytes == end - first,
+                    excerpt.bytes(files));
+        }
+    }
+
+    /** Saves a received excerpt that had no room beside the node's old history. */
+    private void adopt(@Nullable Excerpt lenders) {
+        try {
+            if (lenders != null) {
+                replaceBy(lenders);
+            }
+        } catch (IOException e) {
+            warnOfLoss(e);
         }
     }
 
@@ -472,7 +497,14 @@ public final class HistoryDirectory implements HistoryFiles {
         if (sofar.sieve != null || !hasRoomFor(total)) {
             return sift(sofar, bytes);
         }
-        store(sofar.end - total, ByteBuffer.wrap(bytes));
+        try {
+            store(sofar.end - total, ByteBuffer.wrap(bytes));
+        } catch (DataFiles.NoSpaceException full) {
+            if (back == 0) {
+                throw full;
+            }
+            return sift(sofar, bytes);
+        }
         if (total / fileBytes > back / fileBytes) {
             flushLater(sofar.end - startOfFile(total));
         }
@@ -509,12 +541,21 @@ public final class HistoryDirectory implements HistoryFiles {
         try {
             if (received != null && received.index == index) {
                 mark(index, received.start, received.end);
-                if (received.sieve != null && received.sieve.excerpt().pieces() > 0) {
-                    save(received.sieve.excerpt(), received.end - GAP);
-                }
+                saveIfItFits(received);
             }
         } catch (IOException e) {
             warnOfLoss(e);
+        }
+    }
+
+    private void saveIfItFits(Received history) throws IOException {
+        Excerpt lenders = history.lenders();
+        try {
+            if (lenders != null) {
+                save(lenders, history.end - GAP);
+            }
+        } catch (DataFiles.NoSpaceException full) {
+            // The rewind that follows deletes the old history, and tries again.
         }
     }
 
