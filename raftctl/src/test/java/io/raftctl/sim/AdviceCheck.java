@@ -186,7 +186,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
     private void outwaitSnapshotAlarm(SimNode node) {
         NodeStatus status = node.status();
         if (status != null && !status.snapshots().damage().isEmpty()) {
-            pause(3600 * SECOND);
+            writer.rest(3600 * SECOND);
         }
     }
 

@@ -30,6 +30,7 @@ final class Writer {
     private final UUID session;
     private long sequence;
     private boolean idle = true;
+    private boolean resting;
 
     Writer(Simulator world) {
         this.world = world;
@@ -41,9 +42,18 @@ final class Writer {
     void load(long pause, int bytes) {
         idle = false;
         world.events().after(random.exponential(pause), () -> {
-            put("load", bytes);
+            if (!resting) {
+                put("load", bytes);
+            }
             load(world.events().now() < RUSH ? pause : Math.max(pause, SimPlan.SECOND / 5), bytes);
         });
+    }
+
+    /** Lets a long time pass without the load, whose archive would not fit into the heap. */
+    void rest(long time) {
+        resting = true;
+        world.run(time);
+        resting = false;
     }
 
     boolean isIdle() {
