@@ -99,8 +99,9 @@ record CauseCheck(Truth truth, Workstation raftctl) {
                         "LATE_CONTACT",
                         "CUT_OFF",
                         "OTHER_CONFIGURATION");
-            case HUNG_DISK, SLOW_DISK -> List.of("DISK_STALLED", "SLOW_DISK");
-            case FULL_DISK -> List.of("ALARM", "LOW_DISK", "UNREACHABLE");
+            // The disk of a node that is no member yet shows as a STORAGE_FAULT.
+            case HUNG_DISK, SLOW_DISK -> List.of("DISK_STALLED", "SLOW_DISK", "STORAGE_FAULT");
+            case FULL_DISK -> List.of("ALARM", "LOW_DISK", "STORAGE_FAULT", "UNREACHABLE");
             case WIPE -> List.of("LOST_DISK");
             case DAMAGE -> List.of("UNREACHABLE", "DAMAGED", "SNAPSHOT_DAMAGED");
             case NEW_ADDRESS, SWAPPED_ADDRESSES -> List.of("MOVED");
