@@ -208,9 +208,12 @@ record RecoveryPlan(
         return missingAreQuorum() || !ahead().isEmpty();
     }
 
-    /** Returns whether the missing voters could have committed a write without any survivor. */
+    /**
+     * Returns whether the missing voters could have committed a write without any survivor. During
+     * a change, the new voters may have finished it, or the old ones may never have heard of it.
+     */
     boolean missingAreQuorum() {
-        return halves.stream().allMatch(Group::missingAreQuorum);
+        return halves.stream().anyMatch(Group::missingAreQuorum);
     }
 
     /**

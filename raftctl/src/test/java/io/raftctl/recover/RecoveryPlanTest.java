@@ -173,7 +173,7 @@ class RecoveryPlanTest {
                 .isEqualTo("2 of 3 new voters are left, 2 are needed;"
                         + " 1 of 3 old voters is left, 2 are needed");
         assertThat(one.missing()).extracting(MemberInfo::id).containsExactly("n5", "n1", "n2");
-        assertThat(one.mayHaveLost()).isFalse();
+        assertThat(one.mayHaveLost()).as("n1 and n2 may lack the change").isTrue();
         assertThat(plan(survivor("n3", 3, 40, joint)).mayHaveLost()).isTrue();
         assertRefused(
                 ErrorCode.REFUSED,
@@ -182,7 +182,9 @@ class RecoveryPlanTest {
                 survivor("n3", 3, 40, joint),
                 survivor("n5", 3, 40, joint));
         RecoveryPlan leaving = plan(survivor("n1", 3, 41, joint), survivor("n2", 3, 41, joint));
-        assertThat(leaving.mayHaveLost()).isFalse();
+        assertThat(leaving.mayHaveLost())
+                .as("the new voters may have gone on alone")
+                .isTrue();
         assertThat(leaving.isVoter(leaving.chosen())).isTrue();
     }
 
