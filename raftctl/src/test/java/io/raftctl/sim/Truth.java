@@ -150,6 +150,17 @@ record Truth(Simulator world, Troubles troubles) {
         return node.diskLatency() > SimNode.DISK_LATENCY;
     }
 
+    /**
+     * Returns whether a node lacks committed entries that the leader must read from a slow disk.
+     */
+    boolean waitsForASlowLeader(SimNode node) {
+        SimNode leader = world.leader();
+        return leader != null
+                && isSlow(leader)
+                && requireNonNull(node.lastStatus()).log().durableIndex()
+                        < world.invariants().committedIndex();
+    }
+
     boolean isSlow() {
         return world.nodes().stream().anyMatch(Truth::isSlow)
                 || troubles.links().stream().anyMatch(link -> !link.cut());

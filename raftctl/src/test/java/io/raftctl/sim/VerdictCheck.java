@@ -65,6 +65,8 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                 node.isEmpty()
                         || code.equals("not_serving")
                         || recallsDamage(reason)
+                        || code.equals("lagging")
+                                && truth.waitsForASlowLeader(truth.world().node(node))
                         || code.equals("unreachable")
                                 && !truth.hasName(truth.world().node(node))
                         || truth.isTroubled(truth.world().node(node)),
