@@ -205,8 +205,8 @@ public final class EventText {
         return (e.commits()
                         ? "can commit" + duration(" again after ", e, "blockedMs")
                         : "cannot commit")
-                + e.voterFaults().stream()
-                        .map(factor -> "; " + factor.fault())
+                + OutageFactor.faults(e.voterFaults()).stream()
+                        .map(fault -> "; " + fault)
                         .collect(Collectors.joining());
     }
 

@@ -46,6 +46,20 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         return words(kind.fault);
     }
 
+    /** Returns the faults, with all nodes that were behind in one. */
+    static List<String> faults(List<OutageFactor> factors) {
+        List<String> behind = factors.stream()
+                .filter(each -> each.kind == Kind.BEHIND)
+                .map(each -> each.node)
+                .toList();
+        return factors.stream()
+                .map(each -> each.kind == Kind.BEHIND && behind.size() > 1
+                        ? Phrases.and(behind) + " were slow to store entries"
+                        : each.fault())
+                .distinct()
+                .toList();
+    }
+
     /** Returns text such as "n2 was started". */
     public String recovery() {
         return words(kind.recovery);
