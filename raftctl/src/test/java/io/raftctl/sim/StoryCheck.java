@@ -244,7 +244,9 @@ final class StoryCheck {
     }
 
     private boolean isMeasurable(Period real) {
-        return real.isOver() && isIntact(real) && !real.witnesses.isEmpty();
+        return real.isOver()
+                && isIntact(real)
+                && real.witnesses.stream().anyMatch(downtime::hasJournal);
     }
 
     private boolean isIntact(Period real) {
