@@ -106,7 +106,9 @@ record RecoveryPlan(
                                 "--listen",
                                 "HOST:PORT"),
                         Step.note("FILE is a backup,"
-                                + " or an intact file from a node's snapshots directory"));
+                                + " or an intact file from a node's snapshots directory"),
+                        Step.note("to make one from a stopped node:")
+                                .command("snapshot", "save", "FILE", "--data-dir", "DIR"));
     }
 
     private static void checkSameCluster(List<Survivor> surveyed) {

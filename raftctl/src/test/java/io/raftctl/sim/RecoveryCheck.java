@@ -3,6 +3,8 @@ package io.raftctl.sim;
 import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
+import io.raftd.node.NodeStatus;
+import io.raftd.raft.model.Configuration;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Violation;
 import java.io.IOException;
@@ -57,7 +59,10 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                 .mapToLong(log -> Math.min(log.appliedIndex(), log.durableIndex()))
                 .max()
                 .orElse(0);
-        Violation.unless(plan.exit() == 0 || applied == 0, "Advice is refused: %s", plan);
+        Violation.unless(
+                plan.exit() == 0 || applied == 0 || areOnlyNewcomersLeft(survivors, root),
+                "Advice is refused: %s",
+                plan);
         if (plan.exit() == 0) {
             apply(
                     plan,
@@ -66,6 +71,26 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                             ? applied
                             : truth.world().invariants().committedIndex());
         }
+    }
+
+    /** A node whose log ends before its own addition has no address. Its way is a backup. */
+    private boolean areOnlyNewcomersLeft(List<SimNode> survivors, Path root) {
+        return survivors.stream().filter(node -> truth.member(node) != null).allMatch(node -> {
+            NodeStatus last = requireNonNull(node.lastStatus());
+            Configuration own = last.membership().configuration();
+            String directory = root.resolve(node.id()).toString();
+            return own == null
+                    || last.log().appliedIndex() == 0
+                    || own.member(last.self()) == null
+                            && raftctl.runUnrecorded(List.of(
+                                                    "snapshot",
+                                                    "save",
+                                                    directory + ".snap",
+                                                    "--data-dir",
+                                                    directory))
+                                            .exit()
+                                    == 0;
+        });
     }
 
     private void apply(Workstation.Result plan, String file, long promised) {
