@@ -199,6 +199,8 @@ class BorrowedValuesTest extends HistoryModel {
             verify(node, view);
         }
         byte[] snapshot = node.snapshot();
-        assertThat(verify(restart(node.disk.killed(), snapshot))).isEqualTo(1001);
+        FiledStore restarted = restart(node.disk.killed(), snapshot);
+        assertThat(verify(restarted)).isEqualTo(1001);
+        assertThat(restarted.warnings).isEmpty();
     }
 }

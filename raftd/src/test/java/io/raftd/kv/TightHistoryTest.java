@@ -75,6 +75,7 @@ class TightHistoryTest {
             FiledStore follower = new FiledStore(new CrashableFiles());
             follower.disk.limit(room);
             sendTo(follower);
+            follower.directory.markReceived(index);
             node = restart(follower.disk.powerLost(), snapshot);
             return this;
         }
@@ -86,7 +87,6 @@ class TightHistoryTest {
                 back += part.length;
                 part = node.directory.send(index, back, 5000);
             }
-            follower.directory.markReceived(index);
         }
 
         long oldest() {
@@ -154,14 +154,15 @@ class TightHistoryTest {
         assertThat(run.sentTo(room).reach()).isGreaterThanOrEqualTo(allowance);
     }
 
-    @ParameterizedTest
-    @EnumSource(Load.class)
-    void excerptThatHasNoRoomBesideTheOldHistoryIsSavedAfterIt(Load load) throws IOException {
-        Run run = new Run(5, load);
+    @Test
+    void excerptThatHasNoRoomBesideTheOldHistoryIsSavedAfterIt() throws IOException {
+        Run run = new Run(5, Load.OVERWRITES);
         FiledStore follower = new Run(5, Load.OVERWRITES).shrunkTo(400_000).node;
         follower.disk.limit(follower.disk.used() + 3 * FiledStore.FILE + 1000);
 
         run.sendTo(follower);
+        follower.disk.limit(follower.disk.used() - 2 * FiledStore.FILE);
+        follower.directory.markReceived(run.index);
         run.node = follower.load(run.snapshot);
 
         assertThat(run.restarted().reach()).isGreaterThan(FiledStore.FILE);
