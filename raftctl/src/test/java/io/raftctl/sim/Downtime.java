@@ -53,6 +53,7 @@ final class Downtime {
         final Set<SimNode> troubled = new HashSet<>();
         final Set<SimNode> troubledAtFirst = new HashSet<>();
         final Set<SimNode> down = new HashSet<>();
+        final Set<SimNode> paused = new HashSet<>();
         final Set<Set<SimNode>> apart = new HashSet<>();
         /** The voters that worked until it began, and ran long enough to notice. */
         final Set<SimNode> witnesses = new HashSet<>();
@@ -178,6 +179,9 @@ final class Downtime {
         for (SimNode node : world.nodes()) {
             if (!truth.answers(node) || restarted.contains(node)) {
                 period.down.add(node);
+            }
+            if (node.isPaused()) {
+                period.paused.add(node);
             }
             if (!period.troubled.contains(node)
                     && (period.down.contains(node) || truth.isTroubled(node))) {

@@ -113,6 +113,8 @@ final class StoryCheck {
         boolean witnessed = real.isOver()
                 && real.leaders.isEmpty()
                 && areClocksSteady()
+                // A voter that wakes up reads old heartbeats, and says that the leader lives.
+                && real.paused.stream().allMatch(downtime::hasJournal)
                 && real.witnesses.stream().anyMatch(downtime::hasJournal);
         Violation.unless(
                 !told.isEmpty() || !(isIntact(real) && traced || witnessed),
