@@ -21,6 +21,9 @@ final class JournalCoverage {
     private final Map<String, Long> firstStarts = new HashMap<>();
     private final NavigableMap<Long, NodeEvent> configurations = new TreeMap<>();
 
+    /** The configurations in each journal, by their positions there. */
+    private final Map<String, NavigableMap<Long, NodeEvent>> ownConfigurations = new HashMap<>();
+
     /** The spans of each node's journal, by the last term whose leader they know. */
     private final List<NavigableMap<Long, JournalSpan>> spans = new ArrayList<>();
 
@@ -52,6 +55,7 @@ final class JournalCoverage {
         if (e.is(EventType.STARTED)) {
             firstStarts.merge(e.node(), e.seq(), Math::min);
         } else if (e.is(EventType.CONFIG_CHANGED)) {
+            ownConfigurations.computeIfAbsent(e.node(), node -> new TreeMap<>()).put(e.seq(), e);
             // A node that catches up passes through old configurations.
             configurations.merge(
                     e.term(), e, (one, other) -> index(one) > index(other) ? one : other);
@@ -60,6 +64,15 @@ final class JournalCoverage {
 
     private static long index(NodeEvent configuration) {
         return Objects.requireNonNullElse(configuration.index(), 0L);
+    }
+
+    /** Returns whether a node had yet to hear of a voter when it recorded an event. */
+    boolean lackedVoter(NodeEvent e, String voter) {
+        NavigableMap<Long, NodeEvent> own = ownConfigurations.get(e.node());
+        Map.Entry<Long, NodeEvent> last = own == null ? null : own.lowerEntry(e.seq());
+        return last != null
+                && !last.getValue().voters().contains(voter)
+                && !last.getValue().leaving().contains(voter);
     }
 
     /** Returns the nodes that have a journal. */

@@ -44,7 +44,7 @@ final class Obstacles {
     private final Set<OutageFactor> over = new LinkedHashSet<>();
     private final Map<String, Set<String>> apart = new TreeMap<>();
 
-    Obstacles(LeaderLoss loss, AlignedJournals journals, long toMs) {
+    Obstacles(LeaderLoss loss, AlignedJournals journals, JournalCoverage coverage, long toMs) {
         this.loss = loss;
         this.journals = journals;
         this.fromMs = loss.timeMs();
@@ -66,7 +66,7 @@ final class Obstacles {
             found.removeIf(factor -> factor.kind() == Kind.SILENT
                     && spokeSoon(loss.former.leader(), factor.node(), loss.lastCommitMs()));
         }
-        readCampaigns();
+        readCampaigns(coverage);
         Set<String> explained = found.stream()
                 .filter(factor -> factor.kind() != Kind.SILENT)
                 .map(OutageFactor::node)
@@ -100,7 +100,7 @@ final class Obstacles {
      * Adds the voters that ignored a campaign. Between two recorded attempts, a journal has an
      * answer from every voter that kept answering.
      */
-    private void readCampaigns() {
+    private void readCampaigns(JournalCoverage coverage) {
         NodeEvent attempt = null;
         Set<String> missing = new TreeSet<>();
         for (NodeEvent e : journals.events()) {
@@ -120,6 +120,7 @@ final class Obstacles {
                 attempt = e;
                 missing.addAll(loss.voters);
                 missing.remove(e.node());
+                missing.removeIf(each -> coverage.lackedVoter(e, each));
                 missing.removeIf(each -> loss.isRemoved() && each.equals(loss.former.leader()));
             } else if (e.is(EventType.PREVOTE) && voter != null) {
                 missing.remove(voter);

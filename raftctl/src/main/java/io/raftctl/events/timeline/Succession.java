@@ -42,7 +42,7 @@ final class Succession {
         loss = new LeaderLoss(former, next, coverage.voters(former), journals);
         long lastMs =
                 journals.events().stream().mapToLong(NodeEvent::timeMs).max().orElse(0);
-        obstacles = new Obstacles(loss, journals, next == null ? lastMs : next.timeMs());
+        obstacles = new Obstacles(loss, journals, coverage, next == null ? lastMs : next.timeMs());
         overcome = next == null ? List.of() : obstacles.overcome(next);
         vacancy = isVacated(coverage) ? vacancy() : null;
     }
