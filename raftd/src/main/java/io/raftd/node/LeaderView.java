@@ -5,13 +5,14 @@ import io.raftd.quorum.Voters;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a leader knows of the members at one moment.
@@ -43,6 +44,43 @@ record LeaderView(
                 fit,
                 reaches,
                 self);
+    }
+
+    /**
+     * Returns how other voters would be weaker than the present ones, or null if they would not.
+     */
+    @Nullable
+    String harm(Voters<ReplicaId> after) {
+        String now = harm(voters(), after);
+        return now != null ? now : harm(afterThisLeader(voters()), afterThisLeader(after));
+    }
+
+    private static @Nullable String harm(Voters<ReplicaId> before, Voters<ReplicaId> after) {
+        if (after.canLose() < before.canLose()) {
+            return " would lower the number of failures that the cluster survives from "
+                    + before.canLose() + " to " + after.canLose();
+        }
+        return before.canElect() && !after.canElect()
+                ? " could keep the voters from electing their next leader"
+                : null;
+    }
+
+    /** In an election, a voter that this leader misses counts for those who still reach it. */
+    private Voters<ReplicaId> afterThisLeader(Voters<ReplicaId> voters) {
+        Set<ReplicaId> silent = configuration.current().voters().stream()
+                .filter(m -> fitness(m) == Fitness.SILENT)
+                .map(Member::replica)
+                .collect(Collectors.toSet());
+        Set<ReplicaId> fit = new HashSet<>(voters.fit());
+        fit.addAll(silent);
+        return new Voters<>(
+                voters.current(),
+                voters.old(),
+                fit,
+                (from, to) -> silent.contains(from)
+                        ? !silent.contains(to) && !to.equals(self)
+                        : voters.reaches().test(from, to),
+                null);
     }
 
     static List<ReplicaId> replicas(List<Member> members) {

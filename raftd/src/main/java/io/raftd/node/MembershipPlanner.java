@@ -469,45 +469,13 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         boolean addsVoter = group.voters().size() >= current.voters().size()
                 && group.voters().stream().anyMatch(this::isLearner);
-        String harm = addsVoter ? harm(before, during.changed()) : null;
-        if (addsVoter && harm == null) {
-            harm = harm(afterThisLeader(before), afterThisLeader(during.changed()));
-        }
+        String harm = addsVoter ? view.harm(during.changed()) : null;
         boolean weakens = harm != null;
         if (weakens && !force) {
             return new Refused(unsafe(what + harm + obstacles(during, group.voters())), true);
         }
         checks.add("the change leaves " + after + (live && !weakens ? "" : "; forced"));
         return new Next(group, lease, featureLevel, before.margin(), after, checks);
-    }
-
-    /** Returns how a change weakens the voters, or null if it does not. */
-    private static @Nullable String harm(Voters<ReplicaId> before, Voters<ReplicaId> after) {
-        if (after.canLose() < before.canLose()) {
-            return " would lower the number of failures that the cluster survives from "
-                    + before.canLose() + " to " + after.canLose();
-        }
-        return before.canElect() && !after.canElect()
-                ? " could keep the voters from electing their next leader"
-                : null;
-    }
-
-    /** In an election, a voter that this leader misses counts for those who still reach it. */
-    private Voters<ReplicaId> afterThisLeader(Voters<ReplicaId> voters) {
-        Set<ReplicaId> silent = current.voters().stream()
-                .filter(m -> view.fitness(m) == Fitness.SILENT)
-                .map(Member::replica)
-                .collect(Collectors.toSet());
-        Set<ReplicaId> fit = new HashSet<>(voters.fit());
-        fit.addAll(silent);
-        return new Voters<>(
-                voters.current(),
-                voters.old(),
-                fit,
-                (from, to) -> silent.contains(from)
-                        ? !silent.contains(to) && !to.equals(view.self())
-                        : voters.reaches().test(from, to),
-                null);
     }
 
     /** Returns the rest of a refusal: what is wrong with these voters, and what to do. */

@@ -514,7 +514,6 @@ public final class HistoryDirectory implements HistoryFiles {
 
     /** Keeps only the lenders of the next bytes. Returns whether earlier ones have more. */
     private boolean sift(Received sofar, byte[] bytes) throws IOException {
-
         HistorySieve sieve = sofar.sieve;
         if (sieve == null) {
             try (HistoryFiles.Input arrived = open()) {
