@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +52,13 @@ record LeaderView(
      */
     @Nullable
     String harm(Voters<ReplicaId> after) {
-        String now = harm(voters(), after);
-        return now != null ? now : harm(afterThisLeader(voters()), afterThisLeader(after));
+        return Stream.of(
+                        harm(voters(), after),
+                        harm(afterThisLeader(voters(), false), afterThisLeader(after, false)),
+                        harm(afterThisLeader(voters(), true), afterThisLeader(after, true)))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private static @Nullable String harm(Voters<ReplicaId> before, Voters<ReplicaId> after) {
@@ -65,8 +71,11 @@ record LeaderView(
                 : null;
     }
 
-    /** In an election, a voter that this leader misses counts for those who still reach it. */
-    private Voters<ReplicaId> afterThisLeader(Voters<ReplicaId> voters) {
+    /**
+     * In an election, a voter that this leader misses counts for those who still reach it. Nobody
+     * reports whether two such voters are {@code linked}.
+     */
+    private Voters<ReplicaId> afterThisLeader(Voters<ReplicaId> voters, boolean linked) {
         Set<ReplicaId> silent = configuration.current().voters().stream()
                 .filter(m -> fitness(m) == Fitness.SILENT)
                 .map(Member::replica)
@@ -78,7 +87,7 @@ record LeaderView(
                 voters.old(),
                 fit,
                 (from, to) -> silent.contains(from)
-                        ? !silent.contains(to) && !to.equals(self)
+                        ? (linked || !silent.contains(to)) && !to.equals(self)
                         : voters.reaches().test(from, to),
                 null);
     }
