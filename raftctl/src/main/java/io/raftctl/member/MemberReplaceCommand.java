@@ -253,14 +253,16 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * The successor answers at its address, so a silent member that is listed there has left it.
+     * The successor answers at its address, so a silent or moved member that is listed there has
+     * left it.
      */
     private static ChangeMembers.Builder admission(
             ChangeRequester changes, JoiningNode joining, boolean sameId) {
         return joining.asLearner(
                 sameId,
                 changes.view().members().stream()
-                        .filter(member -> !member.isReachable())
+                        .filter(member -> !member.isReachable()
+                                || !member.actualAddress().equals(member.address()))
                         .toList());
     }
 
