@@ -32,6 +32,7 @@ final class Downtime {
     private final Map<SimNode, Integer> starts = new HashMap<>();
     private final Map<SimNode, Long> startedAt = new HashMap<>();
     private final Set<SimNode> lostEvents = new HashSet<>();
+    private final Set<SimNode> badDisks = new HashSet<>();
     private List<SimNode> working = List.of();
     private @Nullable Period open;
     private long term;
@@ -158,9 +159,14 @@ final class Downtime {
 
     private void watchJournal(SimNode node, boolean restarted) {
         starts.put(node, node.starts());
+        // A hung disk may return only to fail the writes that have waited for it.
+        boolean hadBadDisk = badDisks.remove(node);
+        if (hasBadDisk(node)) {
+            badDisks.add(node);
+        }
         ReplicaId disk = node.status() == null ? null : node.status().self();
         if (disk != null && !disk.equals(disks.computeIfAbsent(node, first -> disk))
-                || hasBadDisk(node) && (restarted || !node.isUp())) {
+                || (hadBadDisk || hasBadDisk(node)) && (restarted || !node.isUp())) {
             lostEvents.add(node);
         }
     }
