@@ -6,10 +6,12 @@ import io.raftctl.log.LogTail.Line;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
+import io.raftctl.offline.RecordDecoder;
 import io.raftctl.output.Text;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
+import io.raftd.raft.model.EntryType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogTailReader {
     /** The number of entries kept per node. */
     private static final int KEPT = 200;
+
+    /** How far back a poll searches for the members that a configuration has changed. */
+    private static final int PAST_BYTES = 8 << 20;
 
     private static final int PAGE_BYTES = 256 << 10;
     private static final int MAX_SUMMARY_LENGTH = 160;
@@ -184,10 +189,13 @@ public final class LogTailReader {
     private static List<Line> read(FollowedLog log, long from, long extraBytes) {
         int maxBytes = (int) Math.min(Integer.MAX_VALUE, PAGE_BYTES + extraBytes);
         List<Line> lines = new ArrayList<>();
+        byte[] records = log.remote.records(from, maxBytes);
+        boolean configures = RecordDecoder.entries(records, from).stream()
+                .anyMatch(entry -> entry.type() == EntryType.CONFIGURATION);
         log.decoder.read(
-                log.remote.records(from, maxBytes),
+                records,
                 from,
-                LogDecoder.Past.NONE,
+                configures ? log.remote.past(PAST_BYTES) : LogDecoder.Past.NONE,
                 entry -> lines.add(line(entry)));
         return lines;
     }

@@ -66,9 +66,22 @@ final class RemoteLog implements Closeable {
 
     /** Returns what the node has in its log or its archive. */
     LogDecoder.Past past() {
+        return past(Long.MAX_VALUE);
+    }
+
+    /** Returns a past that ends once it has given about {@code limit} bytes of records. */
+    LogDecoder.Past past(long limit) {
         return new KeptPast() {
+            private long given;
+
             @Override
             public byte[] records(long from, int maxBytes) {
+                byte[] records = given < limit ? kept(from, maxBytes) : new byte[0];
+                given += records.length;
+                return records;
+            }
+
+            private byte[] kept(long from, int maxBytes) {
                 LogRead read =
                         LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
                 Outcome outcome = send(Request.newBuilder().setLogRead(read));

@@ -31,7 +31,7 @@ public final class RecordDecoder {
         return new LogDecoder(prefix).read(bytes, first, LogDecoder.Past.NONE, to);
     }
 
-    static List<Entry> entries(byte[] bytes, long first) {
+    public static List<Entry> entries(byte[] bytes, long first) {
         List<Entry> entries = new ArrayList<>();
         int at = 0;
         while (at < bytes.length) {

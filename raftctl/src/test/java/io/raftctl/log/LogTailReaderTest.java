@@ -13,6 +13,9 @@ import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -23,6 +26,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@link LogTailReader} follows the changing log of a fake node, n1. */
 class LogTailReaderTest {
@@ -118,6 +123,19 @@ class LogTailReaderTest {
         assertThat(lines.get(3).timeMs()).isEqualTo(1_700_000_000_456L);
         assertThat(lines.get(3).sizeBytes()).isPositive();
         assertThat(lines).extracting(Line::crc).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, false", "40000, true"})
+    void changeOfMembersIsLookedUpUnlessThatTakesTooLong(int valueBytes, boolean unknown) {
+        cluster.on(OpCase.ARCHIVE_READ, (node, request, body) -> Answer.of(Response.newBuilder()));
+        fill(300, valueBytes);
+        fill(600, 10);
+        log.configured(Configuration.of(
+                List.of(new Member(new ReplicaId("n1", new UUID(1, 3)), "127.0.0.1:7009"))));
+        last++;
+        assertThat(tail().lines().get(199).summary())
+                .contains(unknown ? "change unknown" : "127.0.0.1:7009");
     }
 
     @Test

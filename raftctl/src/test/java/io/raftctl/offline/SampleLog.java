@@ -126,7 +126,7 @@ public final class SampleLog {
                         .encode());
     }
 
-    SampleLog configured(Configuration next) {
+    public SampleLog configured(Configuration next) {
         add(CONFIGURATION, ConfigurationCodec.encode(next));
         return this;
     }
