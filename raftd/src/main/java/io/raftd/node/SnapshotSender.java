@@ -32,6 +32,9 @@ final class SnapshotSender {
     /** For each peer, the snapshot from which it last got a chunk. */
     private final Map<ReplicaId, Snapshot> sent = new HashMap<>();
 
+    /** For each peer, the snapshot of which it got the end since it last began. */
+    private final Map<ReplicaId, Snapshot> sentWhole = new HashMap<>();
+
     /** For each peer, the size of the history that follows that snapshot. */
     private final Map<ReplicaId, Long> historyBytes = new HashMap<>();
 
@@ -54,8 +57,9 @@ final class SnapshotSender {
     }
 
     /**
-     * Reads a chunk. A peer that asks for offset 0 again may have found the snapshot corrupt. In
-     * that case the local copy is verified first, so that a corrupt file is not resent forever.
+     * Reads a chunk. A peer that asks for offset 0 after the last chunk may have found the snapshot
+     * corrupt. In that case the local copy is verified first, so that a corrupt file is not resent
+     * forever.
      */
     void read(Ready.ChunkRead wanted) {
         Snapshot snapshot = wanted.snapshot();
@@ -74,7 +78,10 @@ final class SnapshotSender {
             readHistory(wanted);
             return;
         }
-        boolean again = same && wanted.offset() == 0;
+        boolean again = wanted.offset() == 0 && sentWhole.remove(wanted.peer(), snapshot);
+        if (wanted.offset() + wanted.maxBytes() >= snapshot.bytes()) {
+            sentWhole.put(wanted.peer(), snapshot);
+        }
         worker.run(
                 () -> {
                     if (again) {

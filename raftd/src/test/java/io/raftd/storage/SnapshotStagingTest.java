@@ -196,9 +196,9 @@ class SnapshotStagingTest extends SnapshotFixture {
         PeerSnapshot taken =
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(1, 300_000));
         byte[] bytes = taken.bytes();
-        d.files.limit(d.files.used() + 200_000);
+        d.files.limit(d.files.used() + bytes.length + 10);
         assertThatThrownBy(() -> snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 10)))
-                .as("the whole snapshot would not fit on the disk")
+                .as("the whole snapshot would leave the log no room")
                 .isInstanceOf(NoSpaceException.class);
         assertThat(names()).isEmpty();
         d.files.limit(Long.MAX_VALUE);

@@ -102,6 +102,11 @@ public final class DiskRoom {
         files.write(file, position, bytes);
     }
 
+    /** Returns whether {@link #append} would take a whole file of this size. */
+    public synchronized boolean admits(long fileBytes, long free) {
+        return free - fileBytes >= reservedBytes + Math.min(marginBytes, fileBytes);
+    }
+
     private synchronized boolean leave(long left, long margin) {
         if (left < reservedBytes + margin) {
             return false;

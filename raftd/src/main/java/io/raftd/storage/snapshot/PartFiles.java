@@ -111,9 +111,9 @@ final class PartFiles {
     private void begin(String part, long bytes) throws IOException {
         room.survey().expectIncoming(bytes);
         files.create(part);
-        if (files.freeBytes() < bytes) {
+        if (!room.admits(bytes, files.freeBytes())) {
             throw new NoSpaceException(
-                    part, new IOException("the snapshot needs " + Phrases.size(bytes)));
+                    part, new IOException("the snapshot needs over " + Phrases.size(bytes)));
         }
     }
 
