@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.SnapshotWatch;
+import io.raftctl.cluster.TransferRestarts;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -68,6 +69,7 @@ final class CatchUp {
         Reached reached = new Reached(0, 0);
         SnapshotWatch sender = new SnapshotWatch();
         SnapshotWatch receiver = new SnapshotWatch();
+        TransferRestarts restarts = new TransferRestarts();
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
                 ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
@@ -86,9 +88,10 @@ final class CatchUp {
                     sender.reset();
                     receiver.reset();
                 }
-                if (next.isBeyond(reached)
+                boolean moves = next.isBeyond(reached)
                         || receiver.hasAdvanced(node)
-                        || sender.hasAdvanced(view.leaderNode())) {
+                        || sender.hasAdvanced(view.leaderNode());
+                if (!restarts.areEndless(node, Long.MAX_VALUE) && moves) {
                     stall = globals.deadline(stallTimeout);
                 }
                 reached = next;

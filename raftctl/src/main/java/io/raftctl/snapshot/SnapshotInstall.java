@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.SnapshotWatch;
+import io.raftctl.cluster.TransferRestarts;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Transfer;
@@ -34,6 +35,7 @@ final class SnapshotInstall {
     private final TransferDeadline deadline;
     private final SnapshotWatch sender = new SnapshotWatch();
     private final SnapshotWatch receiver = new SnapshotWatch();
+    private final TransferRestarts restarts = new TransferRestarts();
     private long reached = -1;
 
     /** What has become of the member's state. */
@@ -139,7 +141,9 @@ final class SnapshotInstall {
             sender.reset();
             receiver.reset();
         }
-        if (further > reached || receiver.hasAdvanced(now) || sender.hasAdvanced(leader)) {
+        boolean moves =
+                further > reached || receiver.hasAdvanced(now) || sender.hasAdvanced(leader);
+        if (!restarts.areEndless(now, index) && moves) {
             deadline.recordProgress();
         }
         reached = further;

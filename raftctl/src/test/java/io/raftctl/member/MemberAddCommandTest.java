@@ -199,6 +199,24 @@ class MemberAddCommandTest {
     }
 
     @Test
+    void transferThatAlwaysStartsOverIsNoProgress() {
+        AtomicLong polls = new AtomicLong();
+        cluster.lag(n4, 100_000);
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            io.raftd.protocol.wire.Status.Builder status = node.status();
+            status.getPeersBuilderList().stream()
+                    .filter(peer -> node.id().equals("n1") && peer.getNode().equals("n4"))
+                    .forEach(peer -> peer.getTransferBuilder()
+                            .setKind("snapshot")
+                            .setDoneBytes(polls.incrementAndGet() % 3)
+                            .setTotalBytes(4096));
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+        assertThat(add("--stall-timeout", "1s", "--timeout", "60s").err())
+                .contains("n4 made no progress for 1 s");
+    }
+
+    @Test
     void showsProgressBarOnTerminalButNotWhenQuiet() {
         cluster.lag(n4, 100_000);
         Cli cli = cluster.cli().with("RAFTCTL_STDERR_TTY", "1");
