@@ -108,7 +108,7 @@ public record StoredData(
                 .warning(keep.warnings)
                 .flushingOn(keep.flush);
         HistorySpace space = new HistorySpace(history, keep.bufferBytes, keep.warnings);
-        history.siftWith(LenderSieve.of(space));
+        history.receiver().siftWith(LenderSieve.of(space));
         KeyValueStore empty = new KeyValueStore(space, options.heap).keeping(keep.policy);
         Opened opened = opener.apply(history, empty);
         return new StoredData(files, opened, opened.restore(empty), "");

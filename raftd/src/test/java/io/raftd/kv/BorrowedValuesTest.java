@@ -179,7 +179,7 @@ class BorrowedValuesTest extends HistoryModel {
         byte[] snapshot = node.snapshot();
         FiledStore follower = new FiledStore(new CrashableFiles());
         long arrived = send(follower, node.store.appliedIndex(), chunks);
-        follower.directory.markReceived(node.store.appliedIndex());
+        follower.directory.receiver().markReceived(node.store.appliedIndex());
         FiledStore installed = restart(follower.disk.powerLost(), snapshot);
         assertThat(verify(installed))
                 .isEqualTo(revisions.ceilingEntry(history().end() - arrived).getValue() + 100);

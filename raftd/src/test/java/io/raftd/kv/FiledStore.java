@@ -48,7 +48,7 @@ final class FiledStore {
         this.disk = disk;
         directory = new HistoryDirectory(disk, FILE);
         HistorySpace space = new HistorySpace(directory, BUFFER, warnings::add);
-        directory.siftWith(LenderSieve.of(space));
+        directory.receiver().siftWith(LenderSieve.of(space));
         store = attached(new KeyValueStore(space, heap));
     }
 

@@ -359,7 +359,7 @@ class HistoryFilesTest extends HistoryModel {
         long index = node.store.appliedIndex();
         long back = send(follower, index, chunks);
         assertThat(verify(restart(follower.disk.killed(), old))).isZero();
-        follower.directory.markReceived(index);
+        follower.directory.receiver().markReceived(index);
         write(10);
         FiledStore installed = restart(follower.disk.powerLost(), snapshot);
         long oldest = verify(installed);

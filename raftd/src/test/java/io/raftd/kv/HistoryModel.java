@@ -179,7 +179,7 @@ abstract class HistoryModel {
             if (part.length == 0) {
                 break;
             }
-            assertThat(follower.directory.receive(index, back, part)).isTrue();
+            assertThat(follower.directory.receiver().receive(index, back, part)).isTrue();
             back += part.length;
         }
         return back;

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.kv.command.Item;
 import io.raftd.storage.CrashableFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,16 +79,21 @@ class TightHistoryTest {
             FiledStore follower = new FiledStore(new CrashableFiles());
             follower.disk.limit(room);
             sendTo(follower);
-            follower.directory.markReceived(index);
+            follower.directory.receiver().markReceived(index);
             node = restart(follower.disk.powerLost(), snapshot);
             return this;
         }
 
         void sendTo(FiledStore follower) throws IOException {
+            sendTo(follower, sent -> {});
+        }
+
+        void sendTo(FiledStore follower, LongConsumer meanwhile) throws IOException {
             byte[] part = node.directory.send(index, 0, 5000);
             for (long back = 0;
-                    part.length > 0 && follower.directory.receive(index, back, part); ) {
+                    part.length > 0 && follower.directory.receiver().receive(index, back, part); ) {
                 back += part.length;
+                meanwhile.accept(back);
                 part = node.directory.send(index, back, 5000);
             }
         }
@@ -157,15 +166,52 @@ class TightHistoryTest {
     @Test
     void excerptThatHasNoRoomBesideTheOldHistoryIsSavedAfterIt() throws IOException {
         Run run = new Run(5, Load.OVERWRITES);
-        FiledStore follower = new Run(5, Load.OVERWRITES).shrunkTo(400_000).node;
+        FiledStore follower = new Run(5, Load.OVERWRITES).shrunkTo(500_000).node;
         follower.disk.limit(follower.disk.used() + 3 * FiledStore.FILE + 1000);
 
         run.sendTo(follower);
         follower.disk.limit(follower.disk.used() - 2 * FiledStore.FILE);
-        follower.directory.markReceived(run.index);
+        follower.directory.receiver().markReceived(run.index);
         run.node = follower.load(run.snapshot);
 
         assertThat(run.restarted().reach()).isGreaterThan(FiledStore.FILE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Load.class)
+    void crashWhileTheDiskFillsCostsNoChange(Load load) throws IOException {
+        Run run = new Run(5, load);
+        CrashableFiles disk = run.node.disk;
+        List<CrashableFiles> crashes = new ArrayList<>();
+        disk.watch((operation, file) -> crashes.addAll(List.of(disk.killed(), disk.powerLost())));
+        int withExcerpt = 0;
+        for (long room = 2_000_000; room > 200_000; room -= room / 100) {
+            run.shrunkTo(room);
+            for (CrashableFiles crashed : crashes) {
+                List<String> files = crashed.list("history");
+                assertThat(run.verify(run.restart(crashed, run.snapshot)))
+                        .as("%s with %d bytes: %s", load, room, files)
+                        .isLessThanOrEqualTo(run.oldest());
+                withExcerpt += run.excerpts().size();
+            }
+            crashes.clear();
+        }
+        assertThat(withExcerpt).isPositive();
+    }
+
+    /** After 70,000 bytes, a lender is half sent. That costs its borrower, but no later change. */
+    @ParameterizedTest
+    @CsvSource({"10000, 0", "40000, 0", "70000, 9", "80000, 0", "130000, 0"})
+    void leaderThatThinsDuringATransferPassesOnWhatItKeeps(int after, int lost) throws IOException {
+        Run run = new Run(5, Load.MIXED);
+        FiledStore follower = new FiledStore(new CrashableFiles());
+        follower.disk.limit(400_000);
+        follower.directory.write(0, ByteBuffer.allocate(250_000));
+        run.sendTo(follower, sent -> run.shrunkTo(sent > after ? 100_000 : 100_000_000));
+        long oldest = run.oldest();
+        follower.directory.receiver().markReceived(run.index);
+        run.node = run.restart(follower.disk.powerLost(), run.snapshot);
+        assertThat(run.oldest()).isLessThanOrEqualTo(oldest + lost);
     }
 
     @Test

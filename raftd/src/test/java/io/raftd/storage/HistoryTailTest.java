@@ -32,16 +32,16 @@ class HistoryTailTest {
     @Test
     void receivedTailDoesNotJoinUpWithTheOldHistory() throws IOException {
         history.write(0, ByteBuffer.allocate(PART));
-        history.receive(1, 0, new byte[PART]);
-        history.markReceived(1);
+        history.receiver().receive(1, 0, new byte[PART]);
+        history.receiver().markReceived(1);
         var extent = history.rewind(1);
         assertThat(extent.certain()).isEqualTo(extent.end());
     }
 
     @Test
     void receiverTakesNoMoreFromAnOlderLeader() {
-        assertThat(history.receive(1, 0, new byte[7])).isTrue();
-        assertThat(history.receive(1, TAIL_BYTES - 7, new byte[7])).isTrue();
-        assertThat(history.receive(1, TAIL_BYTES, new byte[1])).isFalse();
+        assertThat(history.receiver().receive(1, 0, new byte[7])).isTrue();
+        assertThat(history.receiver().receive(1, TAIL_BYTES - 7, new byte[7])).isTrue();
+        assertThat(history.receiver().receive(1, TAIL_BYTES, new byte[1])).isFalse();
     }
 }

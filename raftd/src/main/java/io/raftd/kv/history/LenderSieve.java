@@ -60,8 +60,8 @@ public final class LenderSieve implements HistorySieve {
         return copyFrom(window);
     }
 
-    private boolean copyFrom(HistoryFiles.Input input) throws UnreadableChange {
-        return loans.copy(
+    private boolean copyFrom(HistoryFiles.Input input) {
+        return loans.copyReadable(
                 new ChangeReader(input, List.of(), ChangeReader.SCATTERED), start, excerpt);
     }
 

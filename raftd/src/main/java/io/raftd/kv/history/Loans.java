@@ -71,4 +71,18 @@ final class Loans {
         }
         return !loans.isEmpty();
     }
+
+    /**
+     * Does the same for a source that may lack some, because its node has thinned it meanwhile. The
+     * {@link LenderCheck} finds their borrowers.
+     */
+    boolean copyReadable(ChangeSource source, long from, Excerpt to) {
+        while (true) {
+            try {
+                return copy(source, from, to);
+            } catch (UnreadableChange missing) {
+                loans.removeIf(loan -> loan.borrower <= missing.borrower());
+            }
+        }
+    }
 }

@@ -113,11 +113,18 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
         return Math.min(besideLog(), Math.min(MAX_HISTORY_BYTES, shared() / 4));
     }
 
-    /**
-     * Returns the room for the history and its lenders: all but the log and half of the reserve.
-     */
+    /** Returns the room for the history and its lenders. */
     public long historyCapacity() {
-        return Math.max(0, shared() + reserve() / 2 - used.log);
+        return Math.max(0, besideSnapshots() - spareBytes() - used.log);
+    }
+
+    /**
+     * Returns what the lenders leave free: half of the reserve, and at least the room for the
+     * {@link Excerpt} that would replace them.
+     */
+    public long spareBytes() {
+        return Math.max(
+                reserve() / 2, Math.min(historyLimit(), MAX_LENDER_BYTES + HISTORY_FILE_BYTES));
     }
 
     /** Returns what is left for the archive, whatever the settings ask for. */

@@ -1,10 +1,11 @@
 package io.raftd.storage.history;
 
+import static io.raftd.storage.history.HistoryReceiver.GAP;
+
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
-import io.raftd.node.port.HistorySieve;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
@@ -21,11 +22,10 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link HistoryFiles} with files of equal length, and moves a snapshot's history from
- * one node to another.
+ * Implements {@link HistoryFiles} with files of equal length, and sends a snapshot's history to the
+ * {@link HistoryReceiver} of another node.
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
@@ -50,11 +50,9 @@ public final class HistoryDirectory implements HistoryFiles {
     /** The JDK copies each write and read through a direct buffer of its size, and keeps that. */
     static final int STEP = 256 << 10;
 
-    /** A received history lies between one and two such distances behind the node's own. */
-    private static final long GAP = 1L << 38;
-
     private final DataFiles directory;
-    private final int fileBytes;
+    final int fileBytes;
+    private final HistoryReceiver receiver = new HistoryReceiver(this);
     private Consumer<String> warnings = problem -> {
         throw new IllegalStateException(problem);
     };
@@ -65,22 +63,9 @@ public final class HistoryDirectory implements HistoryFiles {
     private volatile long written;
 
     private volatile long deleted;
+    private volatile long indexBytes;
     private volatile ExcerptFile excerpt = ExcerptFile.NONE;
     private long durable;
-    private @Nullable Received received;
-    private HistorySieve.Factory sieves = (arrived, start, end, allowance) -> null;
-
-    /**
-     * A history that has come with a snapshot, and is not in use yet. It grows downwards, and into
-     * a sieve once the disk is full.
-     */
-    private record Received(
-            long index, long start, long end, @Nullable HistorySieve sieve) {
-        @Nullable
-        Excerpt lenders() {
-            return sieve == null || sieve.excerpt().pieces() == 0 ? null : sieve.excerpt();
-        }
-    }
 
     private record Mark(long index, long end) {
         String file() {
@@ -114,7 +99,7 @@ public final class HistoryDirectory implements HistoryFiles {
         return this;
     }
 
-    private void flushLater(long start) {
+    void flushLater(long start) {
         flusher.execute(() -> {
             try (DataFiles files = directory.forAnotherThread()) {
                 fsyncUnlessDeleted(files, start);
@@ -124,9 +109,16 @@ public final class HistoryDirectory implements HistoryFiles {
         });
     }
 
-    /** Lets a disk with little room still receive the lenders of a history. */
-    public void siftWith(HistorySieve.Factory factory) {
-        sieves = factory;
+    public HistoryReceiver receiver() {
+        return receiver;
+    }
+
+    void warn(String problem) {
+        warnings.accept(problem);
+    }
+
+    long written() {
+        return written;
     }
 
     /** Leaves the log its room. Call this before the first write. */
@@ -134,7 +126,7 @@ public final class HistoryDirectory implements HistoryFiles {
         room = log;
     }
 
-    private long startOfFile(long position) {
+    long startOfFile(long position) {
         return position - position % fileBytes;
     }
 
@@ -188,7 +180,7 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    private void store(long position, ByteBuffer bytes) throws IOException {
+    void store(long position, ByteBuffer bytes) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             for (long at = position; bytes.hasRemaining(); ) {
                 ByteBuffer part = step(at, bytes);
@@ -230,9 +222,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Saves an excerpt in place of the files from a position on. On a full disk, those go first.
+     * Saves an excerpt in place of the files from a position on. The {@link DiskPlan} leaves room
+     * for both. If another program has taken that, the files must go first.
      */
-    private void save(Excerpt lenders, long from) throws IOException {
+    void save(Excerpt lenders, long from) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             try {
                 ExcerptFile.save(files, room, lenders);
@@ -244,7 +237,7 @@ public final class HistoryDirectory implements HistoryFiles {
         deleteBetween(from, lenders.end());
     }
 
-    private void deleteBetween(long from, long to) throws IOException {
+    void deleteBetween(long from, long to) throws IOException {
         deleteFiles(start -> start >= from && start < startOfFile(to));
         deleteExcerpts(end -> end >= from && end < to);
     }
@@ -281,7 +274,7 @@ public final class HistoryDirectory implements HistoryFiles {
         durable = end;
     }
 
-    private void mark(long index, long from, long end) throws IOException {
+    void mark(long index, long from, long end) throws IOException {
         deleteMarks(marked -> marked == index);
         try (DataFiles files = directory.forAnotherThread()) {
             for (long start : starts(files)) {
@@ -303,6 +296,7 @@ public final class HistoryDirectory implements HistoryFiles {
             try {
                 index.writeTo(new FileOutput((at, bytes) -> room.append(files, file, at, bytes)));
                 files.fsync(file);
+                indexBytes = files.size(file);
             } catch (IOException e) {
                 files.truncate(file, 0);
                 throw e;
@@ -342,8 +336,7 @@ public final class HistoryDirectory implements HistoryFiles {
      */
     @Override
     public Extent rewind(long index) throws IOException {
-        Received arrived = received;
-        received = null;
+
         deleted = 0;
         excerpt = ExcerptFile.NONE;
         durable = 0;
@@ -355,11 +348,10 @@ public final class HistoryDirectory implements HistoryFiles {
             excerpt = ExcerptFile.last(files, end - GAP, end);
             deleteExcerpts(other -> other != excerpt.end());
             deleteBetween(0, excerpt.end());
-            if (arrived != null && arrived.end == end) {
-                adopt(arrived.lenders());
-            }
+            receiver.rewoundTo(end);
             written = end;
             durable = end;
+            indexBytes = end == 0 ? 0 : files.size(new Mark(index, end).file());
             List<Long> left = starts(files);
             long first = left.isEmpty() ? end : left.get(0);
             long bytes = 0;
@@ -375,21 +367,20 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    /** Saves a received excerpt that had no room beside the node's old history. */
-    private void adopt(@Nullable Excerpt lenders) {
-        try {
-            if (lenders != null) {
-                replaceBy(lenders);
-            }
-        } catch (IOException e) {
-            warnOfLoss(e);
-        }
-    }
-
     @Override
     public Share share() throws IOException {
         DiskPlan plan = room.survey().refresh(directory);
-        return new Share(usable(plan.historyLimit()), usable(plan.historyCapacity()));
+        return new Share(
+                usable(plan.historyLimit()),
+                usable(Math.max(0, plan.historyCapacity() - indexBytes)));
+    }
+
+    /** Returns whether a received history may grow to a size, beside the node's own. */
+    boolean hasRoomFor(long bytes) throws IOException {
+        DiskPlan plan = room.survey().refresh(directory);
+        boolean roomy = plan.freeBytes() > plan.spareBytes() + fileBytes;
+        long lenders = roomy ? DiskPlan.MAX_LENDER_BYTES : 0;
+        return bytes <= usable(plan.historyLimit()) + lenders;
     }
 
     /** The oldest file stays until its last change is dropped. */
@@ -468,111 +459,11 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    /** See {@link SnapshotStore#stageHistory}. A leader of 1.1.0 offers more than the tail. */
-    public boolean receive(long index, long back, byte[] bytes) {
-        try {
-            return storeReceived(index, back, bytes);
-        } catch (IOException e) {
-            warnOfLoss(e);
-            return false;
-        }
-    }
-
-    private void warnOfLoss(IOException cause) {
-        warnings.accept("cannot store the history that came with a snapshot: "
-                + FileProblem.reason(cause) + "; no key is affected; next: check the disk");
-    }
-
-    private boolean storeReceived(long index, long back, byte[] bytes) throws IOException {
-        if (back == 0) {
-            dropReceived();
-            long end = startOfFile(written + 2 * GAP);
-            received = new Received(index, end, end, null);
-        }
-        Received sofar = received;
-        long total = back + bytes.length;
-        if (sofar == null || sofar.index != index || total > TAIL_BYTES) {
-            return false;
-        }
-        if (sofar.sieve != null || !hasRoomFor(total)) {
-            return sift(sofar, bytes);
-        }
-        try {
-            store(sofar.end - total, ByteBuffer.wrap(bytes));
-        } catch (DataFiles.NoSpaceException full) {
-            if (back == 0) {
-                throw full;
-            }
-            return sift(sofar, bytes);
-        }
-        if (total / fileBytes > back / fileBytes) {
-            flushLater(sofar.end - startOfFile(total));
-        }
-        received = new Received(index, sofar.end - total, sofar.end, null);
-        return true;
-    }
-
-    /** Keeps only the lenders of the next bytes. Returns whether earlier ones have more. */
-    private boolean sift(Received sofar, byte[] bytes) throws IOException {
-        HistorySieve sieve = sofar.sieve;
-        if (sieve == null) {
-            try (HistoryFiles.Input arrived = open()) {
-                sieve = sieves.open(arrived, sofar.start, sofar.end, share().allowance());
-            }
-        }
-        if (sieve == null) {
-            return false;
-        }
-        received = new Received(sofar.index, sofar.start, sofar.end, sieve);
-        return sieve.prepend(bytes);
-    }
-
-    /** Returns whether a received history may grow to a size, beside the node's own. */
-    private boolean hasRoomFor(long bytes) throws IOException {
-        DiskPlan plan = room.survey().refresh(directory);
-        boolean roomy = plan.freeBytes() > plan.reserve() / 2 + fileBytes;
-        long lenders = roomy ? DiskPlan.MAX_LENDER_BYTES : 0;
-        return bytes <= usable(plan.historyLimit()) + lenders;
-    }
-
-    /** Makes what was received for the snapshot at an index durable, as its history. */
-    public void markReceived(long index) {
-        try {
-            if (received != null && received.index == index) {
-                mark(index, received.start, received.end);
-                saveIfItFits(received);
-            }
-        } catch (IOException e) {
-            warnOfLoss(e);
-        }
-    }
-
-    private void saveIfItFits(Received history) throws IOException {
-        Excerpt lenders = history.lenders();
-        try {
-            if (lenders != null) {
-                save(lenders, history.end - GAP);
-            }
-        } catch (DataFiles.NoSpaceException full) {
-            // The rewind that follows deletes the old history, and tries again.
-        }
-    }
-
-    private void dropReceived() throws IOException {
-        Received unused = received;
-        if (unused != null) {
-            deleteBetween(unused.end - GAP, Long.MAX_VALUE);
-            received = null;
-        }
-    }
-
     /** Deletes what belongs only to snapshots before the given index. */
     public void retainFrom(long index) {
         try {
             deleteMarks(marked -> marked < index);
-            if (received != null && received.index < index) {
-                dropReceived();
-            }
+            receiver.retainFrom(index);
         } catch (IOException e) {
             warnings.accept("cannot delete old files of the history: " + FileProblem.reason(e));
         }

@@ -338,7 +338,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             files.delete(part);
             return false;
         }
-        history.markReceived(snapshot.index());
+        history.receiver().markReceived(snapshot.index());
         markInstall(snapshot.index());
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
@@ -401,7 +401,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized boolean stageHistory(Snapshot snapshot, long back, byte[] bytes)
             throws IOException {
         checkOpen();
-        return history.receive(snapshot.index(), back, bytes);
+        return history.receiver().receive(snapshot.index(), back, bytes);
     }
 
     /**
