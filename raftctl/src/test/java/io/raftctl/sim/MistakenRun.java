@@ -235,7 +235,10 @@ final class MistakenRun {
         }
         pause(SETTLING);
         Violation.unless(
-                world.nodes().stream().noneMatch(peer -> peer.misses(Orders.TYPO)),
+                world.nodes().stream()
+                        .noneMatch(peer -> peer.unreached().stream()
+                                .map(Member::address)
+                                .anyMatch(Orders.TYPO::equals)),
                 "Help does harm: a peer has given up the address that works");
     }
 

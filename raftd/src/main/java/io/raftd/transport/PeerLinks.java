@@ -372,7 +372,11 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 dialer.local().status().get().alarms().diskStalledMs() > 0,
                 problems().keySet(),
                 connections()));
-        peers.values().forEach(link -> link.report(health));
+        peers.forEach((peer, link) -> {
+            // A leader that has moved hears this node only over the link for its answers.
+            TemporaryLink callBack = callBacks.get(peer);
+            (link.isReady() || callBack == null ? link : callBack.link).report(health);
+        });
     }
 
     private static PeerLink dialled(PeerLink link) {
@@ -417,7 +421,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 : earlier.link.address().equals(address)) {
             return;
         }
-        keep(replica, dialled(new PeerLink(dialer, Purpose.PEER, address, replica)));
+        keep(replica, dialled(memberLink(replica, address)));
     }
 
     private void keep(ReplicaId replica, PeerLink link) {

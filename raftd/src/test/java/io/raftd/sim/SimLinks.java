@@ -99,11 +99,20 @@ final class SimLinks {
     boolean carries(Message message) {
         Link link = links.get(message.to());
         return isOpen(message.to())
-                || link != null
-                        && PeerLinks.followsTheSender(message)
-                        && isCalling(link)
-                        && world.node(link.peer.node()).address().equals(link.announced)
-                        && !link.address.equals(link.announced);
+                || link != null && PeerLinks.followsTheSender(message) && canCallBack(link);
+    }
+
+    private boolean canCallBack(Link link) {
+        return isCalling(link)
+                && world.node(link.peer.node()).address().equals(link.announced)
+                && !link.address.equals(link.announced);
+    }
+
+    private boolean answersMovedLeader(Link link) {
+        return link.peer.equals(requireNonNull(owner.status()).leader())
+                && canCallBack(link)
+                && !world.network()
+                        .isCut(machine.endpoint(), world.node(link.peer.node()).endpoint());
     }
 
     private boolean isOpen(ReplicaId peer) {
@@ -166,13 +175,12 @@ final class SimLinks {
         boolean hasFault = health.diskStalled() || !health.unreached().isEmpty();
         boolean isDue = ticks % REPEAT_TICKS == 0;
         links.forEach((peer, link) -> {
-            if (isOpen(peer)
-                    && link.silentTicks == 0
+            if ((isOpen(peer) ? link.silentTicks == 0 : answersMovedLeader(link))
                     && (!health.equals(link.reported)
                             || isDue && world.node(peer.node()).commandLine().hasAutopilot()
                             || hasFault && world.leader() == world.node(peer.node()))) {
                 link.reported = health;
-                requireNonNull(link.open)
+                requireNonNull(world.node(peer.node()).process())
                         .offer(new Input.Reported(owner.recovered().self(), health));
             }
         });

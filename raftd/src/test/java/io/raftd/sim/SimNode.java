@@ -9,12 +9,14 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Priorities;
+import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.MemoryJournal;
 import io.raftd.storage.Identity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -209,11 +211,9 @@ public final class SimNode {
         return process;
     }
 
-    /** Returns whether the process tries in vain to reach a member at this address. */
-    public boolean misses(String at) {
-        return process != null
-                && process.wire().problems().keySet().stream()
-                        .anyMatch(peer -> peer.address().equals(at));
+    /** Returns the members that the process tries in vain to reach, and where it tries. */
+    public Set<Member> unreached() {
+        return process == null ? Set.of() : process.wire().problems().keySet();
     }
 
     public boolean isUp() {

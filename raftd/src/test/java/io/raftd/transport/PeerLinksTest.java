@@ -232,6 +232,14 @@ class PeerLinksTest {
         await().until(() -> new PeerHealth(false, Set.of(n3.disk()), reached).equals(n2.health));
         n1.connect(n2.member());
         await().until(() -> new PeerHealth(false, Set.of(), reached).equals(n2.health));
+
+        n1.connect(new Member(SampleMessages.N2, refusingAddress()));
+        n2.connect(n1.member());
+        n1.sendUntilReceived(
+                new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
+        await("a leader that has moved hears it too")
+                .until(() -> new PeerHealth(false, Set.of(SampleMessages.N2.disk()), reached)
+                        .equals(n2.health));
     }
 
     @Test
