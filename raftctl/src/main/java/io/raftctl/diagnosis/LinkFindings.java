@@ -54,7 +54,11 @@ public final class LinkFindings {
                         link.reason().message(),
                         Step.run("-e", link.from().actualAddress(), "status", "-o", "wide"))
                 .advising(new MemberAdvice(view).link(link))
-                .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
+                .explained(
+                        Split.knows(link.to(), link.from())
+                                ? "The opposite direction " + (oneWay ? "works." : "fails too.")
+                                : link.to().name() + " has not heard of "
+                                        + link.from().name() + " yet.")
                 .with("from", link.from().name())
                 .with("to", link.to().name())
                 .with("cause", link.cause())

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +68,18 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     private static boolean fails(NodeView from, NodeView to, List<BrokenLink> links) {
-        return links.stream()
-                .anyMatch(link -> link.from().equals(from) && link.to().equals(to));
+        return !knows(from, to)
+                || links.stream()
+                        .anyMatch(link -> link.from().equals(from) && link.to().equals(to));
+    }
+
+    /** A node that has missed the addition of a member reports no link to it. */
+    static boolean knows(NodeView node, NodeView member) {
+        Status own = status(node);
+        return own.getConfigIndex() >= status(member).getConfigIndex()
+                || Stream.of(own.getVotersList(), own.getLearnersList())
+                        .flatMap(List::stream)
+                        .anyMatch(each -> each.getDisk().equals(status(member).getDisk()));
     }
 
     /** Returns the number of the node's side from 0, or the number of sides if it is on none. */

@@ -108,6 +108,15 @@ class CausesTest {
     }
 
     @Test
+    void memberThatJoinedDuringTheSplitIsNoBridge() {
+        separate("12", "35");
+        cut("4", "12", "timed out");
+        nodes.subList(0, 2).forEach(node -> node.removeVoters(3));
+        nodes.subList(2, 5).forEach(node -> node.setConfigIndex(5));
+        assertThat(told(5)).startsWith("The network is split: n3 n4 n5 | n1 n2, for 12 s");
+    }
+
+    @Test
     void deposedLeaderIsNamed() {
         separate("12", "345");
         nodes.get(0).setTerm(1).setRole("leader").setLeader("n1");
