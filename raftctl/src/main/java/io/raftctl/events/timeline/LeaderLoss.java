@@ -61,7 +61,7 @@ final class LeaderLoss {
                 readLeader(e);
             }
         }
-        Map.copyOf(contacts).forEach(this::allowForPause);
+        allowForPauses();
         dateMs = date();
     }
 
@@ -164,15 +164,27 @@ final class LeaderLoss {
                         .reduce(leaderMs, Math::max);
     }
 
-    /** Moves a contact back to the start of a pause in which that message may have waited. */
-    private void allowForPause(String voter, long heardMs) {
+    /**
+     * Moves each contact back to the start of a pause in which that message may have waited, unless
+     * a voter that was awake heard the leader after that pause.
+     */
+    private void allowForPauses() {
         long electedMs = former.timeMs() - journals.ahead(former.leader());
-        for (Fault fault : journals.faults(voter, heardMs - WAKING_MS, heardMs)) {
-            if (fault.kind() == Kind.PAUSED && fault.fromMs() < heardMs) {
-                contacts.put(voter, Math.max(electedMs, fault.fromMs()));
+        Map<String, Fault> pauses = new HashMap<>();
+        contacts.forEach(
+                (voter, heardMs) -> journals.faults(voter, heardMs - WAKING_MS, heardMs).stream()
+                        .filter(fault -> fault.kind() == Kind.PAUSED && fault.fromMs() < heardMs)
+                        .forEach(pause -> pauses.put(voter, pause)));
+        long ledMs = contacts.entrySet().stream()
+                .filter(contact -> !pauses.containsKey(contact.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .reduce(electedMs, Math::max);
+        pauses.forEach((voter, pause) -> {
+            if (ledMs <= pause.toMs()) {
+                contacts.put(voter, Math.max(electedMs, pause.fromMs()));
                 woken.add(voter);
             }
-        }
+        });
     }
 
     /**

@@ -60,8 +60,11 @@ final class Succession {
         }
         Set<String> missedBy = loss.missedBy();
         if (next != null) {
-            // If no journal saw the election, it may have followed the loss at once.
-            return !missedBy.isEmpty() || loss.isCertain() && !next.votes().isEmpty();
+            // If no journal saw the election, it may have followed the loss at once, and a few
+            // voters that missed the leader may only have been cut off.
+            return next.votes().isEmpty()
+                    ? loss.isCertain() && !missedBy.isEmpty()
+                    : loss.isCertain() || !missedBy.isEmpty();
         }
         // The leader may still lead the voters that do not miss it.
         Stream<String> withJournal = loss.voters.stream().filter(coverage.nodes()::contains);

@@ -320,6 +320,23 @@ class OutageTest {
     }
 
     @Test
+    void voterThatWasCutOffProvesNoOutageBeforeAnElectionThatNobodySaw() {
+        journals.silence("n3", 1, "n1", 1000).pause(10_000).follows("n3", "n2", 2);
+        assertThat(stories(journals.of("n3"))).isEmpty();
+    }
+
+    @Test
+    void pauseDoesNotDateTheLossOfALeaderThatAnotherHeardAfterIt() {
+        journals.event("n3", "paused", 1, "pausedMs", 20_000).pause(1000);
+        journals.event("n2", "config_changed", 1, "index", 9, "voters", List.of("n2", "n3"));
+        journals.silence("n2", 1, "n1", 0)
+                .campaigns("n2", 2, true)
+                .cast("n3", "n2", 2, null, "n1", 0, true)
+                .wins("n2", 2, 3, "n2", "n3");
+        assertThat(stories(journals.all())).isEmpty();
+    }
+
+    @Test
     void leaderThatIsHeardAgainHadNotExited() {
         leaderExits().follows("n3", "n1", 1);
 
