@@ -20,6 +20,7 @@ final class MemberHealth {
     MemberHealth(Raft raft, DiskWatch disk) {
         this.raft = raft;
         this.disk = disk;
+        raft.priorities().judgeSuccessorsBy(voter -> view().voters().canLead(voter));
     }
 
     void advance(long time) {

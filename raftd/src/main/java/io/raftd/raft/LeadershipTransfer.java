@@ -179,7 +179,7 @@ final class LeadershipTransfer {
     /**
      * Returns the responsive voter with the highest priority among those that keep up, or else with
      * the highest match index, or null if there is none. A voter does not qualify if it is being
-     * removed, or if it is rebuilding a lost log.
+     * removed, or if it is rebuilding a lost log. One that could not win comes last.
      */
     @Nullable
     ReplicaId bestSuccessor() {
@@ -187,6 +187,11 @@ final class LeadershipTransfer {
     }
 
     private @Nullable ReplicaId bestSuccessor(Predicate<ReplicaId> fit) {
+        ReplicaId able = furthest(fit.and(raft.priorities()::canLead));
+        return able != null ? able : furthest(fit);
+    }
+
+    private @Nullable ReplicaId furthest(Predicate<ReplicaId> fit) {
         ReplicaId best = null;
         long furthest = -1;
         for (Map.Entry<ReplicaId, Progress> e : peers.entrySet()) {

@@ -5,6 +5,7 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ public final class Priorities {
     private final Raft raft;
     private final Map<ReplicaId, Backoff> backoffs = new TreeMap<>();
     private int own = DEFAULT;
+    private Predicate<ReplicaId> canLead = voter -> true;
     private @Nullable ReplicaId lastLeader;
 
     /** The wait that the campaign for {@code term} has caused. It ends at {@code until}, in ns. */
@@ -43,6 +45,15 @@ public final class Priorities {
     /** Sets this replica's priority, from 0 to {@value #HIGHEST}. */
     public void set(int priority) {
         own = priority;
+    }
+
+    /** Sets what tells a leader whether a voter has the links and the disk to take over. */
+    public void judgeSuccessorsBy(Predicate<ReplicaId> test) {
+        canLead = test;
+    }
+
+    boolean canLead(ReplicaId voter) {
+        return canLead.test(voter);
     }
 
     void heardLeader(ReplicaId leader) {

@@ -80,7 +80,8 @@ final class Succession {
     }
 
     private boolean isSteady(ReplicaId peer) {
-        return raft.now() - progress(peer).steadySince() >= STEADY_FOR;
+        return raft.now() - progress(peer).steadySince() >= STEADY_FOR
+                && raft.priorities().canLead(peer);
     }
 
     /** Records that the leader starts a transfer to the {@link #preferred} voter. */

@@ -97,6 +97,17 @@ class LeaderDiskTest {
         assertThat(cluster.raft("n1").durableIndex()).isEqualTo(index);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n2", "n3"})
+    void successorIsOneThatCanWin(String able) {
+        TestCluster cluster = led(3);
+        cluster.raft("n1").priorities().judgeSuccessorsBy(voter -> voter.node().equals(able));
+        cluster.at("n1").disk.stalled = true;
+        cluster.propose("n1", "x");
+        cluster.elapse(ET + 2 * TestCluster.HEARTBEAT);
+        assertThat(cluster.leader()).isEqualTo(able);
+    }
+
     @Test
     void leaderWithStalledDiskTransfersLeadershipWhileItsPeersAreBusy() {
         TestCluster cluster = led(3);

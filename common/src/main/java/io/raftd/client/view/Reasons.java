@@ -103,7 +103,7 @@ final class Reasons {
                     Code.WRITES_REFUSED,
                     null,
                     "writes are refused: no usable disk space left on " + Phrases.and(full));
-        } else if (!voters.canCommit()) {
+        } else if (!voters.canCommit() && !canHandOver(voters)) {
             Margin margin = voters.margin();
             add(
                     Code.WRITES_STALLED,
@@ -115,6 +115,14 @@ final class Reasons {
                                             + " can store them, " + margin.needed() + " needed"
                                     : "the voters that work cannot elect a leader"));
         }
+    }
+
+    /** A leader whose disk stalls chooses a successor that can win, and gives it the whole log. */
+    private boolean canHandOver(Voters<NodeView> voters) {
+        NodeView leader = view.leaderNode();
+        return leader != null
+                && view.fitness(leader) == Fitness.DISK_STALLED
+                && voters.current().stream().anyMatch(voters::canLead);
     }
 
     /** Names each broken pair once. A node that is cut off from the leader stands for its links. */
