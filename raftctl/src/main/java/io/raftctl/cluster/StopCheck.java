@@ -4,9 +4,10 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
+import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
-
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the cluster would still commit without a member. */
@@ -21,6 +22,9 @@ public record StopCheck(ClusterView view, NodeView member) {
         if (view.leader() == null) {
             return "there is no leader";
         }
+        if (isNeededOncePromoted()) {
+            return "the autopilot is about to make it a voter that the quorum needs";
+        }
         if (left().isThere()) {
             return view.health() == Health.UNAVAILABLE && !member.equals(view.leaderNode())
                     ? "writes fail already"
@@ -33,6 +37,26 @@ public record StopCheck(ClusterView view, NodeView member) {
         return rest.surplus(rest.fit()::contains) >= 0 && !rest.apart().isEmpty()
                 ? "the other voters could not elect a leader, because they do not reach each other"
                 : count("would stay");
+    }
+
+    /** The leader may promote a learner before it notices that the learner has stopped. */
+    private boolean isNeededOncePromoted() {
+        Status own = member.status();
+        NodeView leader = view.leaderNode();
+        Status leading = leader == null ? null : leader.status();
+        if (own == null
+                || leading == null
+                || !own.getStaging()
+                || !own.getAutopilot()
+                || !leading.getAutopilot()) {
+            return false;
+        }
+        Voters<NodeView> now = view.voters();
+        Voters<NodeView> then =
+                now.changingTo(Stream.concat(now.current().stream(), Stream.of(member))
+                        .distinct()
+                        .toList());
+        return member.isLearner() && then.canCommit() && !then.without(member).canCommit();
     }
 
     /** Returns for example "2 of 3 voters stay up, 2 are needed". */

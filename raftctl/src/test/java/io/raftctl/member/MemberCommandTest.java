@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
@@ -87,6 +88,23 @@ class MemberCommandTest {
                         "n3 is unreachable: ",
                         "next: start raftd on n3");
         assertThat(cluster.cli().run("member", "can-stop", "n3").exit()).isZero();
+    }
+
+    @Test
+    void learnerCannotStopIfItIsAboutToBeNeeded() {
+        FakeNode n4 = cluster.start("n4");
+        assertThat(cluster.cli()
+                        .run("member", "add", "n4", n4.address(), "--learner")
+                        .exit())
+                .isZero();
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status().setAutopilot(true).setStaging(node == n4))));
+        assertThat(cluster.cli().run("member", "can-stop", "n4").exit()).isZero();
+        cluster.node(3).close();
+        assertThat(cluster.cli().run("member", "can-stop", "n4").err())
+                .contains("do not stop n4: the autopilot is about to make it a voter");
     }
 
     @Test

@@ -34,7 +34,9 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                         () -> true,
                         () -> truth.isSound()
                                 && truth.hasName(node)
-                                && (truth.voters().size() > 2 || !truth.isVoter(node)),
+                                && (truth.voters().size() > 2
+                                        || !truth.isVoter(node)
+                                                && !isAboutToBeTheSecondVoter(node)),
                         node);
             case 3 -> leave("remove", node, () -> !truth.hasName(node));
             case 4 -> leave("demote", node, () -> truth.hasName(node) && !truth.isVoter(node));
@@ -44,6 +46,12 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
             case 10 -> restart(node);
             default -> small(node);
         };
+    }
+
+    private boolean isAboutToBeTheSecondVoter(SimNode node) {
+        return truth.voters().size() == 1
+                && truth.committed().current().staging().stream()
+                        .anyMatch(replica -> replica.node().equals(node.id()));
     }
 
     private Order restart(SimNode subject) {
