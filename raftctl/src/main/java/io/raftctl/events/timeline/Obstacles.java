@@ -144,7 +144,10 @@ final class Obstacles {
         boolean asked = absence(asker, askedMs, dueMs) == null;
         if (absence != null && (asked || absence != Kind.SILENT)) {
             found.add(new OutageFactor(voter, absence));
-        } else if (asked && !spokeSoon(asker, voter, askedMs)) {
+        } else if (asked
+                && !spokeSoon(asker, voter, askedMs)
+                && !stallsSoon(asker, askedMs)
+                && !stallsSoon(voter, askedMs)) {
             apart.computeIfAbsent(asker, node -> new TreeSet<>()).add(voter);
             apart.computeIfAbsent(voter, node -> new TreeSet<>()).add(asker);
         }
@@ -159,6 +162,12 @@ final class Obstacles {
                 .filter(e -> silentMs < e.timeMs() && e.timeMs() <= silentMs + BRIEF_MS)
                 .anyMatch(e -> one.equals(e.node()) && other.equals(e.voter())
                         || other.equals(e.node()) && one.equals(e.voter()));
+    }
+
+    /** A stall can begin some seconds before the date that its report suggests. */
+    private boolean stallsSoon(String node, long timeMs) {
+        return journals.faults(node, timeMs, timeMs + BRIEF_MS).stream()
+                .anyMatch(fault -> fault.kind() == Kind.DISK_STALLED);
     }
 
     /** Returns why a node did not answer, or null if its journal shows that it ran. */
