@@ -6,8 +6,10 @@ import io.raftd.names.EventType;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +57,7 @@ final class Succession {
         if (loss.isDated()) {
             return !loss.isTransfer() || vacancy().isNotable();
         }
-        if (isBeforeClockJump()) {
+        if (isBeforeClockJump() || next != null && endsALongSilence(next)) {
             return true;
         }
         Set<String> missedBy = loss.missedBy();
@@ -69,6 +71,22 @@ final class Succession {
         // The leader may still lead the voters that do not miss it.
         Stream<String> withJournal = loss.voters.stream().filter(coverage.nodes()::contains);
         return loss.isCertain() || !missedBy.isEmpty() && withJournal.allMatch(missedBy::contains);
+    }
+
+    /**
+     * Returns whether too many voters for a quorum had long heard no leader, as after a restart.
+     */
+    private boolean endsALongSilence(Election election) {
+        Set<String> leaderless = new HashSet<>();
+        for (NodeEvent e : former.events().all(each -> loss.voters.contains(each.node()))) {
+            if (e.is(EventType.LEADER_CHANGED) && e.leader() != null) {
+                leaderless.remove(e.node());
+            } else if (Objects.requireNonNullElse(e.silentMs(), 0L) >= Outage.SHORTEST_MS) {
+                leaderless.add(e.node());
+            }
+        }
+        return leaderless.contains(election.leader())
+                && loss.voters.size() - leaderless.size() < Voters.majority(loss.voters.size());
     }
 
     /** Returns whether the leader lost its quorum at a time that no trusted clock shows. */

@@ -337,6 +337,20 @@ class OutageTest {
     }
 
     @Test
+    void majorityThatHeardNoLeaderSinceItsStartProvesAnOutage() {
+        journals.event("n2", "started", 1).event("n3", "started", 1).pause(11_000);
+        journals.silence("n2", 1, null, 11_000)
+                .silence("n3", 1, null, 11_000)
+                .campaigns("n2", 2, false)
+                .cast("n3", "n2", 2, null, null, 11_000, false)
+                .wins("n2", 2, 3, "n2", "n3");
+        assertThat(stories(journals.of("n2", "n3")))
+                .singleElement()
+                .asString()
+                .startsWith("unknown |");
+    }
+
+    @Test
     void leaderThatIsHeardAgainHadNotExited() {
         leaderExits().follows("n3", "n1", 1);
 
