@@ -143,7 +143,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private MembershipPlan present(Member m, String address) {
         if (!m.address().equals(address)) {
             return refused(show(m) + " is a member at " + m.address() + ", not at " + address
-                    + "; next: raftctl member update " + show(m) + " " + address);
+                    + "; next: if it has moved there: raftctl member update " + show(m) + " "
+                    + address);
         }
         return current.voters().contains(m)
                 ? refused(show(m)
