@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ public record Voters<N>(
         Set<N> fit,
         BiPredicate<N, N> reaches,
         @Nullable N leader) {
+    private static final int MAX_TRIED = 9;
+
     public static int majority(int voters) {
         return voters / 2 + 1;
     }
@@ -74,6 +77,29 @@ public record Voters<N>(
     /** Returns a number N such that they can still commit after any N of them have failed. */
     public int canLose() {
         return Math.max(0, Math.min(spare(), changed().spare()));
+    }
+
+    /**
+     * Returns {@link #canLose}, or more if trying each set of failures proves more. Broken links
+     * can make that bound too low. Groups of over {@value #MAX_TRIED} have too many sets.
+     */
+    public int canLoseExactly() {
+        List<N> victims = fitVoters();
+        int failures = canLose();
+        while (victims.size() <= MAX_TRIED
+                && failures < surplus(fit::contains)
+                && survives(failures + 1, victims)) {
+            failures++;
+        }
+        return failures;
+    }
+
+    private boolean survives(int failures, List<N> victims) {
+        return failures == 0
+                ? canCommit()
+                : IntStream.range(0, victims.size())
+                        .allMatch(i -> without(victims.get(i))
+                                .survives(failures - 1, victims.subList(i + 1, victims.size())));
     }
 
     /** Returns whether the fit voters are sure to elect a leader, if theirs steps down. */

@@ -62,9 +62,11 @@ record LeaderView(
     }
 
     private static @Nullable String harm(Voters<ReplicaId> before, Voters<ReplicaId> after) {
-        if (after.canLose() < before.canLose()) {
-            return " would lower the number of failures that the cluster survives from "
-                    + before.canLose() + " to " + after.canLose();
+        int had = before.canLoseExactly();
+        int has = after.canLoseExactly();
+        if (has < had) {
+            return " would lower the number of failures that the cluster survives from " + had
+                    + " to " + has;
         }
         return before.canElect() && !after.canElect()
                 ? " could keep the voters from electing their next leader"

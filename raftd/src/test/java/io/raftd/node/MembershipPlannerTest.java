@@ -548,6 +548,13 @@ class MembershipPlannerTest {
     }
 
     @Test
+    void marginThatRestsOnARingOfLinksIsKept() {
+        voters("n1", "n2", "n3", "n4", "n5").learners("n6").silent("n3");
+        cut.addAll(List.of("n1>n3", "n4>n3", "n2>n5"));
+        unsafe(new Promote(name("n6")), "survives from 1 to 0");
+    }
+
+    @Test
     void onlyFitVotersCount() {
         voters("n1", "n2", "n3");
         for (Fitness fault : EnumSet.complementOf(EnumSet.of(Fitness.FIT))) {
