@@ -194,6 +194,10 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
     private void start(SimNode node) {
         if (node.isPaused() && random.withProbability(0.5)) {
             node.resume();
+            if (truth.troubles().links().stream().anyMatch(link -> link.touches(node))) {
+                // Its connections look sound until they time out.
+                truth.troubles().changed();
+            }
         } else if (node.isPaused()) {
             node.kill();
         }
