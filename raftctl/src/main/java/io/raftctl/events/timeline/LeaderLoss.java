@@ -166,7 +166,7 @@ final class LeaderLoss {
 
     /**
      * Moves each contact back to the start of a pause in which that message may have waited, unless
-     * a voter that was awake heard the leader after that pause.
+     * a voter that was awake, or the leader's journal, shows that it led after that pause.
      */
     private void allowForPauses() {
         long electedMs = former.timeMs() - journals.ahead(former.leader());
@@ -178,7 +178,7 @@ final class LeaderLoss {
         long ledMs = contacts.entrySet().stream()
                 .filter(contact -> !pauses.containsKey(contact.getKey()))
                 .mapToLong(Map.Entry::getValue)
-                .reduce(electedMs, Math::max);
+                .reduce(end != null && end.is(EventType.STARTED) ? aliveMs : electedMs, Math::max);
         pauses.forEach((voter, pause) -> {
             if (ledMs <= pause.toMs()) {
                 contacts.put(voter, Math.max(electedMs, pause.fromMs()));
