@@ -33,6 +33,8 @@ public final class NonMemberFindings {
                 .flatMap(node ->
                         Stream.ofNullable(node.status()).map(status -> new Answer(node, status)))
                 .filter(answer -> answer.node().membership() == Membership.NONE)
+                // Nobody can tell whether a node is a member while no log names them.
+                .filter(answer -> view.clusterId() == null || !view.members().isEmpty())
                 // Without a member's answer, a damaged node is among the reasons.
                 .filter(answer -> !answer.node().isDamaged() || view.clusterId() != null)
                 .map(answer -> finding(view, answer)

@@ -107,7 +107,7 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
     }
 
     List<Step> notFormed() {
-        if (view.has(Reason.Code.DAMAGED)) {
+        if (view.has(Reason.Code.DAMAGED) || view.clusterId() != null) {
             return List.of(
                     Step.of("start the other members, or add their addresses with -e")
                             .thenRun("wait", "leader"),

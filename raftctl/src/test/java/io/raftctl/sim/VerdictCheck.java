@@ -33,7 +33,12 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         if (health.exit() == ErrorCode.UNREACHABLE.exit()
                 || health.json().getAsJsonObject("quorum").get("voters").isJsonNull()) {
             Violation.unless(
-                    truth.voters().stream().noneMatch(voter -> truth.answers(voter.replica())),
+                    truth.voters().stream()
+                            .noneMatch(voter -> truth.answers(voter.replica())
+                                    && requireNonNull(truth.machine(voter).status())
+                                                    .membership()
+                                                    .index()
+                                            > 0),
                     "The verdict overlooks the cluster: %s",
                     health);
             return;

@@ -230,7 +230,7 @@ final class ClusterViewBuilder {
                 null,
                 nodes,
                 removed());
-        Quorum quorum = cluster.isEmpty() ? null : quorum(bare);
+        Quorum quorum = configuration.getVotersCount() == 0 ? null : quorum(bare);
         return bare.with(new Reasons(bare, own, maxLag).ofCluster(quorum), quorum);
     }
 
@@ -364,7 +364,7 @@ final class ClusterViewBuilder {
     }
 
     /**
-     * Adds the non-members that answered. If no cluster is known, also adds the addresses that did
+     * Adds the non-members that answered. If no member is known, also adds the addresses that did
      * not answer.
      */
     private void addOthers() {
@@ -387,7 +387,7 @@ final class ClusterViewBuilder {
                         null));
             }
         }
-        if (cluster.isEmpty()) {
+        if (configuration.getVotersCount() == 0) {
             for (Sighting s : sightings) {
                 if (s.status() == null) {
                     nodes.add(new NodeView(

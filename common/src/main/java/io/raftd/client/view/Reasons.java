@@ -34,7 +34,12 @@ final class Reasons {
 
     List<Reason> ofCluster(@Nullable Quorum quorum) {
         if (quorum == null) {
-            add(Code.NOT_FORMED, null, "no reachable node belongs to a cluster yet");
+            add(
+                    Code.NOT_FORMED,
+                    null,
+                    own.isEmpty()
+                            ? "no reachable node belongs to a cluster yet"
+                            : "no reachable node has a log that names the members");
         } else if (view.leader() != null) {
             checkWrites();
         } else if (quorum.isThere()) {

@@ -316,6 +316,18 @@ class ClusterViewTest {
     }
 
     @Test
+    void nodeWithoutALogSaysNothingOfTheQuorum() {
+        Status.Builder rebuilding =
+                status("n1", 3).clearVoters().setConfigIndex(0).setState("rebuilding");
+        ClusterView view =
+                ClusterView.of(List.of(answer(rebuilding), Sighting.failed("n2:1", "no")), MAX_LAG);
+        assertThat(view.quorum()).isNull();
+        assertThat(view.reasons())
+                .extracting(Reason::message)
+                .containsExactly("no reachable node has a log that names the members");
+    }
+
+    @Test
     void learnersDoNotCountInAQuorum() {
         Status.Builder leader = status("n1", 3).setRole("leader").setLeader("n1");
         leader.addLearners(member("n4"));
