@@ -5,7 +5,6 @@ import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
-import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +143,10 @@ public record MemberAdvice(ClusterView view) {
                     .flatMap(member -> Stream.ofNullable(ifMoved(member)))
                     .filter(steps -> !steps.isEmpty())
                     .findFirst()
-                    .or(this::linkToLeavingVoter)
+                    .or(() -> LeavingVoter.of(view).stream()
+                            .filter(LeavingVoter::isApart)
+                            .findFirst()
+                            .map(LeavingVoter::reconnect))
                     .orElse(List.of(
                             Step.note("If this lasts, check the network between the voters."),
                             Step.run(
@@ -192,28 +193,6 @@ public record MemberAdvice(ClusterView view) {
                                 .command("recover", "--help")
                                 .otherwise())
                 : List.of(start);
-    }
-
-    /** A voter that has left the newest configuration is needed until the others have that too. */
-    private Optional<List<Step>> linkToLeavingVoter() {
-        return view.nodes().stream()
-                .filter(node -> node.membership() == NodeView.Membership.NONE)
-                .flatMap(node -> Stream.ofNullable(node.status()))
-                .filter(leaving -> view.members().stream()
-                        .flatMap(member -> Stream.ofNullable(member.status()))
-                        .anyMatch(member -> misses(member, leaving) || misses(leaving, member)))
-                .findFirst()
-                .map(leaving -> List.of(Step.deed(
-                                Deed.MEND_LINK,
-                                "check the network to " + leaving.getNode()
-                                        + ", whose removal is unfinished",
-                                leaving.getNode())
-                        .thenRun("wait", "leader")));
-    }
-
-    private static boolean misses(Status from, Status to) {
-        return from.getBrokenLinksList().stream()
-                .anyMatch(link -> link.getDisk().equals(to.getDisk()));
     }
 
     private static Step start(NodeView node) {

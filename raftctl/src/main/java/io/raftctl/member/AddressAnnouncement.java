@@ -2,6 +2,7 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.diagnosis.LeavingVoter;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -30,9 +31,9 @@ import java.util.stream.Stream;
  */
 final class AddressAnnouncement implements Closeable {
     /** A member and the address at which it listens now. The configured address may differ. */
-    private record Place(NodeView member, Endpoint address) {
-        boolean isMoved() {
-            return !address.toString().equals(member.address());
+    private record Place(NodeView member, Endpoint address, boolean isMoved) {
+        Place(NodeView member, Endpoint address) {
+            this(member, address, !address.toString().equals(member.address()));
         }
     }
 
@@ -42,7 +43,8 @@ final class AddressAnnouncement implements Closeable {
     private final ClusterClient client;
 
     /**
-     * Collects the actual addresses of all reachable members and of the member being updated.
+     * Collects the actual addresses of all reachable members and leaving voters, and of the member
+     * being updated.
      *
      * @param found the member being updated
      * @param address the new address of that member
@@ -59,6 +61,13 @@ final class AddressAnnouncement implements Closeable {
             } else if (own != null) {
                 places.add(new Place(member, Endpoint.parse(own)));
             }
+        }
+        for (LeavingVoter leaving : LeavingVoter.of(view)) {
+            NodeView node = leaving.node();
+            places.add(new Place(
+                    node,
+                    node.equals(found) ? address : Endpoint.parse(node.address()),
+                    leaving.hasMoved()));
         }
         client = globals.clients().at(places.stream().map(Place::address).toList());
     }
@@ -121,6 +130,7 @@ final class AddressAnnouncement implements Closeable {
                 .toList();
         for (Place place : places) {
             if (place.isMoved()
+                    && view.members().contains(place.member)
                     && !listed.contains(List.of(place.member.name(), place.address.toString()))) {
                 globals.say(place.member.name() + " has moved too");
                 Step update = Step.run("member", "update", place.member.name(), place.address);

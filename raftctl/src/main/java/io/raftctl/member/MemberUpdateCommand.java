@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.diagnosis.LeavingVoter;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
@@ -62,6 +63,10 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         Endpoint address = typed.requiredAddress("update");
         String name = MemberArguments.normalize(typed.name());
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
+            NodeView leaving = leavingVoter(changes.view(), name, address);
+            if (leaving != null) {
+                return announce(changes, leaving, address);
+            }
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);
             String id = member.getNode();
@@ -86,6 +91,33 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             changes.print(moved, update(changes, change, changes::attempt));
             return 0;
         }
+    }
+
+    /** Returns the leaving voter that has moved to the address, if an election may need it. */
+    private static @Nullable NodeView leavingVoter(
+            ClusterView view, String name, Endpoint address) {
+        return LeavingVoter.of(view).stream()
+                .filter(leaving -> leaving.hasMoved() && view.leader() == null)
+                .map(LeavingVoter::node)
+                .filter(node -> node.isCalled(name) && node.address().equals(address.toString()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Tells the members where a leaving voter is. The configuration has no address to change. */
+    private int announce(ChangeRequester changes, NodeView leaving, Endpoint address) {
+        if (!changes.isDryRun()) {
+            try (AddressAnnouncement update =
+                    new AddressAnnouncement(globals(), changes.view(), leaving, address)) {
+                update.announceAddresses();
+            }
+        }
+        changes.print(
+                new ChangeDescription(
+                        "the members know that " + leaving.name() + " is at " + address,
+                        List.of("the members learn that " + leaving.name() + " is at " + address)),
+                changes.currentMembers().build());
+        return 0;
     }
 
     private int announceAndUpdate(

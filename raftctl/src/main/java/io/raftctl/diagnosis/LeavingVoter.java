@@ -1,0 +1,67 @@
+package io.raftctl.diagnosis;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A node that the newest configuration has removed, while a member's older one still has it as a
+ * voter. An election may need it, for example if no other node has the newest configuration.
+ *
+ * @param hasMoved whether such a member has it at an address that it has left
+ * @param isApart whether a link between it and a member is broken
+ */
+public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
+    /** Returns those that answer. */
+    public static List<LeavingVoter> of(ClusterView view) {
+        List<Status> members = view.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.status()))
+                .toList();
+        return view.nodes().stream()
+                .filter(node -> node.membership() == NodeView.Membership.NONE)
+                .flatMap(node ->
+                        Stream.ofNullable(node.status()).flatMap(own -> of(node, own, members)))
+                .toList();
+    }
+
+    private static Stream<LeavingVoter> of(NodeView node, Status own, List<Status> members) {
+        List<String> addresses = members.stream()
+                .flatMap(member -> member.getVotersList().stream())
+                .filter(voter -> voter.getDisk().equals(own.getDisk()))
+                .map(voter -> voter.getAddress())
+                .toList();
+        return addresses.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new LeavingVoter(
+                        node,
+                        addresses.stream().anyMatch(at -> Endpoint.areApart(at, node.address())),
+                        members.stream().anyMatch(m -> misses(m, own) || misses(own, m))));
+    }
+
+    private static boolean misses(Status from, Status to) {
+        return from.getBrokenLinksList().stream()
+                .anyMatch(link -> link.getDisk().equals(to.getDisk()));
+    }
+
+    /** Returns the steps that connect it with the members again. */
+    List<Step> reconnect() {
+        String id = node.name();
+        Step network = Step.deed(
+                        Deed.MEND_LINK,
+                        "check the network to " + id + ", whose removal is unfinished",
+                        id)
+                .thenRun("wait", "leader");
+        return hasMoved
+                ? List.of(
+                        Step.note(id + " has moved, and its removal is unfinished."),
+                        Step.run("member", "update", id, node.address()),
+                        network)
+                : List.of(network);
+    }
+}
