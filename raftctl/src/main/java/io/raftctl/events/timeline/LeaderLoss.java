@@ -278,7 +278,9 @@ final class LeaderLoss {
         if (end == null) {
             return goneMs != null
                     ? Kind.DOWN
-                    : woken.containsAll(missedBy()) || campaignedAtOnce() ? null : Kind.SILENT;
+                    : woken.containsAll(missedBy()) || campaignedAtOnce() || hadToLeave()
+                            ? null
+                            : Kind.SILENT;
         }
         if (end.is(EventType.STARTED)) {
             return Kind.DOWN;
@@ -290,6 +292,11 @@ final class LeaderLoss {
             return Kind.PAUSED;
         }
         return mayHavePaused() ? Kind.SILENT : null;
+    }
+
+    /** Returns whether the leader was no voter, and so won only to commit its own removal. */
+    private boolean hadToLeave() {
+        return !isRemoved() && !voters.contains(former.leader());
     }
 
     /** Returns whether the leader soon asked for pre-votes, which shows that it still ran. */

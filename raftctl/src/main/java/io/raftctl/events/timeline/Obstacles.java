@@ -146,8 +146,8 @@ final class Obstacles {
             found.add(new OutageFactor(voter, absence));
         } else if (asked
                 && !spokeSoon(asker, voter, askedMs)
-                && !stallsSoon(asker, askedMs)
-                && !stallsSoon(voter, askedMs)) {
+                && !failsSoon(asker, askedMs)
+                && !failsSoon(voter, askedMs)) {
             apart.computeIfAbsent(asker, node -> new TreeSet<>()).add(voter);
             apart.computeIfAbsent(voter, node -> new TreeSet<>()).add(asker);
         }
@@ -164,10 +164,13 @@ final class Obstacles {
                         || other.equals(e.node()) && one.equals(e.voter()));
     }
 
-    /** A stall can begin some seconds before the date that its report suggests. */
-    private boolean stallsSoon(String node, long timeMs) {
+    /**
+     * Returns whether a node failed too soon to show that its link works. A stall may also be dated
+     * late.
+     */
+    private boolean failsSoon(String node, long timeMs) {
         return journals.faults(node, timeMs, timeMs + BRIEF_MS).stream()
-                .anyMatch(fault -> fault.kind() == Kind.DISK_STALLED);
+                .anyMatch(fault -> ABSENT.contains(fault.kind()));
     }
 
     /** Returns why a node did not answer, or null if its journal shows that it ran. */

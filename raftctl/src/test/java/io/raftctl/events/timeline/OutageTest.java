@@ -351,6 +351,22 @@ class OutageTest {
     }
 
     @Test
+    void leaderThatWonToFinishItsRemovalIsNotBlamedForLeaving() {
+        journals.event("n2", "config_changed", 1, "index", 9, "voters", List.of("n2", "n3"));
+        elect("n1", "n2");
+        journals.follows("n2", "n1", 2).follows("n3", "n1", 2).pause(5000);
+        journals.silence("n2", 2, "n1", 5000)
+                .silence("n3", 2, "n1", 5000)
+                .campaigns("n2", 3, false)
+                .vote("n3", "n2", 3, null)
+                .wins("n2", 3, 3, "n2", "n3");
+        assertThat(stories(journals.of("n2", "n3")))
+                .singleElement()
+                .asString()
+                .doesNotContain("n1");
+    }
+
+    @Test
     void leaderThatIsHeardAgainHadNotExited() {
         leaderExits().follows("n3", "n1", 1);
 
