@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Member;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -72,6 +73,8 @@ final class CommandCheck {
         int changesBefore =
                 changes + (truth.configurations().anyMatch(Configuration::isJoint) ? 1 : 0);
         boolean hadRoom = world.leader() != null && !isFull();
+        List<Member> voters = truth.voters();
+        long fullLogs = truth.fullLogs();
         startedAt = world.events().now();
         Workstation.Result result = raftctl.run(words, patience);
         Violation.unless(
@@ -87,11 +90,16 @@ final class CommandCheck {
         Violation.unless(result.exit() == 0 || !safe, "A safe command fails: %s", result);
         Violation.unless(
                 result.exit() != 0 || order.holds().getAsBoolean(), "Exit 0 is false: %s", result);
+        // A log that fills meanwhile is a further failure, which a refused change has not caused.
+        boolean overtaken = result.exit() == ErrorCode.REFUSED.exit()
+                && truth.fullLogs() > fullLogs
+                && truth.configurations().noneMatch(Configuration::isJoint)
+                && truth.voters().equals(voters);
         if (result.exit() == 0 && order.words().contains("can-stop")) {
             order.subject().kill();
             checkCommits(result);
             truth.troubles().strike(Troubles.Kind.CRASH, order.subject());
-        } else if (changes > changesBefore
+        } else if (changes > changesBefore && !overtaken
                 || result.exit() == 0
                         && order.words().contains("transfer")
                         && result.json().get("changed").getAsBoolean()) {

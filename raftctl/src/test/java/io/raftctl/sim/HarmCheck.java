@@ -87,20 +87,11 @@ final class HarmCheck {
     private boolean canElect(List<SimNode> group, int quorum) {
         List<SimNode> able = group.stream()
                 .filter(node -> group.stream()
-                                .filter(voter -> truth.areLinked(node, voter)
-                                        && knowsAddress(node, voter)
-                                        && knowsAddress(voter, node))
+                                .filter(voter -> truth.areLinked(node, voter))
                                 .count()
                         >= quorum)
                 .toList();
         return !able.isEmpty() && (able.size() == group.size() || canElect(able, quorum));
-    }
-
-    private static boolean knowsAddress(SimNode node, SimNode of) {
-        return node.unreached().stream()
-                .noneMatch(tried ->
-                        tried.replica().equals(requireNonNull(of.status()).self())
-                                && !tried.address().equals(of.address()));
     }
 
     private int margin(List<SimNode> working, int quorum) {

@@ -161,6 +161,13 @@ record Truth(Simulator world, Troubles troubles) {
                         < world.invariants().committedIndex();
     }
 
+    /** Counts the logs that have used up the space which they had set aside. */
+    long fullLogs() {
+        return world.nodes().stream()
+                .filter(node -> node.status() != null && node.status().alarms().full())
+                .count();
+    }
+
     boolean isSlow() {
         return world.nodes().stream().anyMatch(Truth::isSlow)
                 || troubles.links().stream().anyMatch(link -> !link.cut());

@@ -178,15 +178,9 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
             truth.troubles().strike(Troubles.Kind.CRASH, truth.machine(victim));
         }
         Violation.unless(
-                writer.commitsWithin(truth.commitBound()) || spare == 0 && fullLogs() > full,
+                writer.commitsWithin(truth.commitBound()) || spare == 0 && truth.fullLogs() > full,
                 "The verdict is too good: nothing commits after the loss of %d: %s",
                 spare,
                 health);
-    }
-
-    private long fullLogs() {
-        return truth.world().nodes().stream()
-                .filter(node -> node.status() != null && node.status().alarms().full())
-                .count();
     }
 }
