@@ -5,6 +5,7 @@ import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
@@ -177,10 +178,13 @@ public record WaitCondition(
                 target = leader.status().getCommitIndex();
             }
             NodeView.Progress progress = node.progress();
+            Status own = node.status();
+            // A leader's own progress includes the entries that it has yet to store.
             return progress != null
+                    && (!own.hasDurableIndex() || own.getDurableIndex() >= target)
                     && view.fitness(node) == Fitness.FIT
                     && progress.matchIndex() >= target
-                    && node.status().getAppliedIndex() >= target;
+                    && own.getAppliedIndex() >= target;
         }
     }
 }

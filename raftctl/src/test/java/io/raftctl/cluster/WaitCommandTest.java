@@ -74,6 +74,21 @@ class WaitCommandTest {
         assertThat(result.err()).contains("condition '" + condition + "'");
     }
 
+    @ParameterizedTest
+    @CsvSource({"119, 5", "120, 0"})
+    void leaderHasCaughtUpOnlyWithWhatItHasStored(long stored, int exit) {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(
+                        Response.newBuilder().setStatus(node.status().setDurableIndex(stored))));
+
+        assertThat(cluster.cli()
+                        .on(new HastyMachine())
+                        .run("wait", "caught-up=n1")
+                        .exit())
+                .isEqualTo(exit);
+    }
+
     /** Each poll takes ten seconds, in which n3 applies {@code step} more entries. */
     @ParameterizedTest
     @CsvSource({

@@ -110,6 +110,7 @@ public final class StatusReport {
                 .setOverdueEntries(gauges.overdueEntries())
                 .setFirstIndex(log.firstIndex())
                 .setLastIndex(log.lastIndex())
+                .setDurableIndex(log.durableIndex())
                 .setLastTerm(log.lastTerm())
                 .setConfigIndex(members.index())
                 .setStateSize(now.machine().size().bytes())
