@@ -49,6 +49,15 @@ class SplitBrainTest {
     }
 
     @Test
+    void overviewTellsTheHealingInEverySize() throws IOException {
+        Replay replay = new Replay(NAME, false).until("healed");
+        for (int[] size : Replay.SIZES) {
+            assertThat(replay.screen(size[0], size[1]))
+                    .contains("The split has healed", "n1 and n2 dropped 2 entries");
+        }
+    }
+
+    @Test
     void forkShowsInEverySizeUntilItHeals() throws IOException {
         Replay replay = new Replay(NAME, false);
         for (String scene : List.of("two-leaders", "split")) {

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.events.timeline.ElectionHistory;
+import io.raftctl.events.timeline.HealedSplit;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.Leadership;
 import io.raftctl.events.timeline.NodeEvent;
@@ -100,6 +101,17 @@ public record DashboardState(
 
     public List<Outage> downtimes() {
         return history.outages();
+    }
+
+    /** Returns the splits that have healed within the last {@code ms}, oldest first. */
+    public List<HealedSplit> healedWithin(long ms) {
+        return history.healedSplits().stream()
+                .filter(split -> nowMs
+                                - localMs(
+                                        split.rejoined().node(),
+                                        split.rejoined().timeMs())
+                        <= ms)
+                .toList();
     }
 
     /** Converts a time from a node's clock to that of this machine. */

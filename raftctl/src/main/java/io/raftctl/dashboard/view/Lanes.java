@@ -119,10 +119,11 @@ final class Lanes {
             if (change.hasLeader()) {
                 String number = String.valueOf(change.term());
                 int start = Math.max(
-                        0, Math.min(axis.cell(change.timeMs()), axis.cells() - number.length()));
+                        0,
+                        Math.min(axis.cell(change.timeMs()), axis.cells() - number.length() - 1));
                 String label = start + "term ".length() + number.length() < end
                         ? "term " + number
-                        : number;
+                        : "t" + number;
                 if (start + label.length() < end) {
                     line.put(start, 0, label, CellStyle.FAINT);
                 }

@@ -7,6 +7,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.Newcomer;
+import io.raftctl.events.timeline.HealedSplit;
 import io.raftd.client.view.NodeView;
 
 import java.util.Comparator;
@@ -27,6 +28,9 @@ final class Overview implements View<NodeItem> {
 
     private static final int LOW_CHART_ROWS = 2;
     private static final int EVENT_ROWS = 7;
+
+    /** How long the healing of a split is news. */
+    private static final long HEALED_MS = 30_000;
 
     @Override
     public List<NodeItem> items(DashboardState state) {
@@ -66,6 +70,13 @@ final class Overview implements View<NodeItem> {
                                             Math.max(
                                                     spare,
                                                     problems.size() * ProblemList.ROWS_EACH)));
+        }
+        List<HealedSplit> healed = state.healedWithin(HEALED_MS);
+        if (problems.isEmpty() && !healed.isEmpty()) {
+            // It takes the place of the problem, because a small screen has no room for events.
+            TextBlock news = new TextBlock();
+            news.wrap(inside, "", healed.get(healed.size() - 1).detail(), CellStyle.GOOD);
+            layout.add(0, Panel.of("The split has healed", news::draw)).rows(news.rows());
         }
         TextBlock work = inProgress(inside, state);
         if (work.rows() > 0) {

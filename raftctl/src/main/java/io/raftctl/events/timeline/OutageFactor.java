@@ -25,7 +25,8 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         DISK_FULL("'s disk was full", "'s disk had space again"),
         REBUILDING(" had lost its log", " had rebuilt its log"),
         DAMAGED("'s log was damaged", " had set its log aside"),
-        BEHIND(" was slow to store entries", " caught up"),
+        /** Its disk or its link may be at fault. */
+        BEHIND(" was slow to acknowledge entries", " caught up"),
         ELECTION(" did not win its election", " was elected");
 
         private final String fault;
@@ -54,7 +55,7 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
                 .toList();
         return factors.stream()
                 .map(each -> each.kind == Kind.BEHIND && behind.size() > 1
-                        ? Phrases.and(behind) + " were slow to store entries"
+                        ? Phrases.and(behind) + " were slow to acknowledge entries"
                         : each.fault())
                 .distinct()
                 .toList();
