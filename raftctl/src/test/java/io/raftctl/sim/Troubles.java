@@ -62,13 +62,18 @@ final class Troubles {
     private final Set<Kind> seen = EnumSet.noneOf(Kind.class);
     private long changedAt = -GRACE;
     private long actedAt = -GRACE;
+    private long committedThen;
     private int nextPort = 8001;
 
     Troubles(Simulator world) {
         this.world = world;
         random = world.random().fork("troubles");
-        world.observe((node, event) ->
-                actedAt = event instanceof Event.AutopilotActed ? world.events().now() : actedAt);
+        world.observe((node, event) -> {
+            if (event instanceof Event.AutopilotActed) {
+                actedAt = world.events().now();
+                committedThen = world.invariants().committedIndex();
+            }
+        });
     }
 
     List<BadLink> links() {
@@ -89,9 +94,18 @@ final class Troubles {
         return actedAt + 5 * SECOND > time;
     }
 
-    /** Returns whether the nodes may still be connecting after an autopilot's step. */
+    /**
+     * Returns whether the nodes may still be connecting or catching up after an autopilot's step.
+     */
     boolean hasAutopilotJustActed() {
-        return actedAt + SECOND / 2 > world.events().now();
+        long now = world.events().now();
+        return actedAt + SECOND / 2 > now
+                || hasAutopilotActedSince(now)
+                        && world.nodes().stream()
+                                .map(SimNode::status)
+                                .anyMatch(status -> status != null
+                                        && status.cluster() != null
+                                        && status.log().appliedIndex() < committedThen);
     }
 
     void awaitSteady() {
