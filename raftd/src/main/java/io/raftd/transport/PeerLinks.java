@@ -404,13 +404,28 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         }
     }
 
-    /** A stranger with two addresses may have moved, or may advertise a wrong one. */
-    private void tryOtherAddress(ReplicaId replica, Announcement own) {
+    /**
+     * Returns where a caller may be, if this node has no link to it as a member. One that names two
+     * addresses may have moved, or may advertise a wrong one.
+     */
+    private List<String> otherAddresses(ReplicaId replica) {
+        Announcement own = announced.get(replica);
+        PeerLink member = peers.get(replica);
+        return own == null || member != null && member.isReady()
+                ? List.of()
+                : Stream.of(own.address, own.stored)
+                        .filter(address -> member == null
+                                || Endpoint.areApart(address, configuredAddress(replica)))
+                        .toList();
+    }
+
+    private void tryOtherAddress(ReplicaId replica) {
         TemporaryLink callBack = callBacks.get(replica);
-        if (callBack != null && callBack.link.hasFailed() && !peers.containsKey(replica)) {
-            callBack(
-                    replica,
-                    callBack.link.address().equals(own.address) ? own.stored : own.address);
+        if (callBack != null && callBack.link.hasFailed()) {
+            otherAddresses(replica).stream()
+                    .filter(address -> !address.equals(callBack.link.address()))
+                    .findFirst()
+                    .ifPresent(address -> callBack(replica, address));
         }
     }
 
@@ -447,13 +462,13 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     @Override
     public void send(Message message) {
         PeerLink link = peers.get(message.to());
-        Member moved = link != null && !link.isReady() && followsTheSender(message)
-                ? elsewhere(message.to())
-                : null;
-        if (moved != null) {
-            callBack(moved.replica(), moved.address());
+        boolean follows = link != null && !link.isReady() && followsTheSender(message);
+        List<String> others = follows ? otherAddresses(message.to()) : List.of();
+        if (!others.isEmpty() && !callBacks.containsKey(message.to())) {
+            callBack(message.to(), others.get(0));
         }
-        TemporaryLink callBack = link == null || moved != null ? callBacks.get(message.to()) : null;
+        TemporaryLink callBack =
+                link == null || !others.isEmpty() ? callBacks.get(message.to()) : null;
         if (callBack != null) {
             callBack.idle = 0;
             link = callBack.link;
@@ -540,7 +555,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         reportHealth();
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
         callBacks.values().removeIf(callBack -> !callBack.tick());
-        announced.forEach(this::tryOtherAddress);
+        announced.keySet().forEach(this::tryOtherAddress);
         for (PeerLink link : List.copyOf(joinLinks)) {
             if (link.wasRefused() || dialer.local().cluster() != null) {
                 link.close();

@@ -103,9 +103,18 @@ final class SimLinks {
     }
 
     private boolean canCallBack(Link link) {
+        String actual = world.node(link.peer.node()).address();
         return isCalling(link)
-                && world.node(link.peer.node()).address().equals(link.announced)
-                && !link.address.equals(link.announced);
+                && (actual.equals(link.announced) || actual.equals(storedAddress(link)))
+                && !link.address.equals(actual);
+    }
+
+    /** Returns where the peer's own configuration has it, or null. */
+    private @Nullable String storedAddress(Link link) {
+        NodeStatus caller = world.node(link.peer.node()).status();
+        Configuration own = caller == null ? null : caller.membership().configuration();
+        Member stored = own == null ? null : own.member(link.peer);
+        return stored == null ? null : stored.address();
     }
 
     private boolean answersMovedLeader(Link link) {
@@ -271,12 +280,10 @@ final class SimLinks {
         link.open = null;
         link.problem = why;
         if (link.configured == null && link.announced != null && isCalling(link)) {
-            NodeStatus caller = world.node(link.peer.node()).status();
-            Configuration own = caller == null ? null : caller.membership().configuration();
-            Member stored = own == null ? null : own.member(link.peer);
+            String stored = storedAddress(link);
             link.redirect(
                     stored != null && link.address.equals(link.announced)
-                            ? stored.address()
+                            ? stored
                             : link.announced);
         }
     }

@@ -9,6 +9,7 @@ import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.PeerHealth;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
@@ -28,6 +29,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the links between two nodes over real sockets: delivery, handshakes, reconnects and failure
@@ -214,6 +217,28 @@ class PeerLinksTest {
         await().until(() -> n2.received.contains(new Input.Received(later)));
         assertThat(n2.received).doesNotContain(new Input.Received(vote));
         assertThat(n1.health).as("an older node gets no reports").isNull();
+    }
+
+    /** The leader has moved, which this node's log does not show yet, and advertises wrongly. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void answersGoWhereTheLeadersOwnConfigurationHasIt(boolean advertisesOldAddress)
+            throws IOException {
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        String old = refusingAddress();
+        n2.configure(new Configuration(
+                new Configuration.Group(List.of(n1.member(), n2.member()), List.of()),
+                null,
+                List.of(),
+                null));
+        n2.advertise(advertisesOldAddress ? old : refusingAddress());
+        n1.connect(new Member(SampleMessages.N2, old));
+        n2.connect(n1.member());
+        Message answer = new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0);
+
+        n1.sendUntilReceived(answer, n2);
+
+        assertThat(n2.received).contains(new Input.Received(answer));
     }
 
     @Test

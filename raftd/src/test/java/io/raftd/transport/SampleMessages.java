@@ -88,7 +88,7 @@ final class SampleMessages {
         return status(self, ADDRESS, cluster, 1, configuration);
     }
 
-    private static NodeStatus status(
+    static NodeStatus status(
             ReplicaId self,
             String address,
             @Nullable UUID cluster,

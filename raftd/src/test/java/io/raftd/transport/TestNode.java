@@ -182,10 +182,14 @@ final class TestNode implements AutoCloseable {
         configuration = members;
     }
 
+    void advertise(String other) {
+        announced = other;
+    }
+
     private NodeStatus status() {
         Configuration configured = configuration;
         if (configured != null) {
-            return SampleMessages.status(self, SampleMessages.CLUSTER, configured);
+            return SampleMessages.status(self, announced, SampleMessages.CLUSTER, 1, configured);
         }
         Removal r = removal;
         return SampleMessages.status(
