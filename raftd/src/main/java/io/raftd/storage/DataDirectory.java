@@ -22,6 +22,7 @@ import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.DiskSurvey;
 import io.raftd.storage.file.FailStopFiles;
@@ -110,9 +111,13 @@ public final class DataDirectory implements Storage {
                 return state;
             }
             Snapshot snapshot = recovered.snapshot();
-            return snapshot == null
-                    ? empty
-                    : new SnapshotScan(storage.disk, recovered.cluster()).load(snapshot, empty);
+            if (snapshot == null) {
+                return empty;
+            }
+            StateMachine loaded =
+                    new SnapshotScan(storage.disk, recovered.cluster()).load(snapshot, empty);
+            storage.releaseSnapshots();
+            return loaded;
         }
     }
 
@@ -185,6 +190,7 @@ public final class DataDirectory implements Storage {
             snapshot = newest == null ? null : newest.snapshot();
             state = newest == null ? null : newest.state();
         }
+        directory.releaseSnapshots();
         if (snapshot == null) {
             recovery.clearHistory(history);
         }
@@ -207,6 +213,13 @@ public final class DataDirectory implements Storage {
                 summary,
                 directory.identity.get().rebuilding());
         return new Opened(directory, recovered, List.copyOf(notes), state);
+    }
+
+    /**
+     * Closes the snapshots that a start has read. Left open, they would keep their space for ever.
+     */
+    private void releaseSnapshots() {
+        SnapshotScan.files(disk.list(DirectoryLayout.SNAPSHOTS)).forEach(disk::release);
     }
 
     /**
@@ -435,7 +448,8 @@ public final class DataDirectory implements Storage {
 
     /** A node that waits to be added must not seem fit, only to end when it creates its log. */
     private void measureWithoutLog() {
-        lacksRoomForLog = disk.freeBytes() < DiskRoom.SLACK_BYTES;
+        lacksRoomForLog = disk.freeBytes()
+                < DiskRoom.SLACK_BYTES + SegmentedLog.newSegmentBytes(options.segmentSize);
     }
 
     @Override

@@ -194,6 +194,28 @@ class ArchiveTest {
         archive.prune(2 * DAY + PeerSnapshot.point(last(log)).wallTimeMs());
         assertThat(archived()).isEmpty();
         assertThat(archive.reach(61).bases()).extracting(Archive.Base::index).containsExactly(61L);
+        assertNoArchivedFileIsOpen();
+    }
+
+    @Test
+    void snapshotThatAStartHasLoadedGivesUpItsSpace() throws IOException {
+        storage.close();
+        DataDirectory.Opened opened = open(new Retention(Duration.ofDays(1), 1 << 20));
+        storage = opened.storage();
+        opened.restore(BlobMachine.after(GENESIS));
+        List<Entry> more = TestRecords.entries(last(log), 1, 30, 10_000);
+        storage.persist(TestRecords.write(new HardState(1, null), more));
+        storage.snapshots().write(PeerSnapshot.point(last(more)), BlobMachine.after(last(more)));
+        storage.snapshots().retain(List.of());
+        storage.compact(last(more).index() + 1);
+
+        storage.archive().prune(2 * DAY + last(more).wallTimeMs());
+
+        assertThat(archived()).isEmpty();
+        assertNoArchivedFileIsOpen();
+    }
+
+    private void assertNoArchivedFileIsOpen() throws IOException {
         Path descriptors = Path.of("/proc/self/fd");
         try (Stream<Path> open =
                 Files.exists(descriptors) ? Files.list(descriptors) : Stream.empty()) {

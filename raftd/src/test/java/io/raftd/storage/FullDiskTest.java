@@ -11,6 +11,7 @@ import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.archive.Retention;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -43,6 +44,27 @@ class FullDiskTest {
         d.files.limit(Long.MAX_VALUE);
         d.idle();
         assertThat(d.storage().isFull()).isFalse();
+    }
+
+    @Test
+    void emptyNodeThatIsNotFullCanCreateItsLog() {
+        int formed = 0;
+        for (long free = 0; free < 3 << 20; free += 100_000) {
+            CrashableFiles files = new CrashableFiles();
+            DataDirectory storage = DataDirectory.open(
+                            files,
+                            "n1",
+                            new DataDirectory.Options(64 << 20, Retention.NONE),
+                            TestRecords.ids(1))
+                    .storage();
+            files.limit(files.used() + free);
+            storage.idle();
+            if (!storage.isFull()) {
+                storage.form(TestRecords.CLUSTER, null);
+                formed++;
+            }
+        }
+        assertThat(formed).isPositive();
     }
 
     @Test

@@ -88,6 +88,8 @@ public final class SnapshotFallback {
             return in.header().cluster().equals(cluster) && in.end().index() == state.index();
         } catch (DamagedSnapshotException e) {
             return false;
+        } finally {
+            files.release(state.file());
         }
     }
 

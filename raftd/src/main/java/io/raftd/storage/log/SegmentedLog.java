@@ -90,6 +90,11 @@ public final class SegmentedLog {
         segmentsChanged();
     }
 
+    /** Returns how much space a new segment takes at once. */
+    public static long newSegmentBytes(long segmentSize) {
+        return SegmentHeader.BYTES + aheadBytes(segmentSize) / 4;
+    }
+
     /** Returns how much space a log with segments of this size wants for its next entries. */
     public static long aheadBytes(long segmentSize) {
         return Math.min(MAX_AHEAD, segmentSize / 2);
@@ -271,7 +276,7 @@ public final class SegmentedLog {
         if (!disk.tryCreate(temporary)) {
             return null;
         }
-        long bytes = SegmentHeader.BYTES + step;
+        long bytes = newSegmentBytes(segmentSize);
         if (!disk.tryWrite(temporary, 0, ByteBuffer.wrap(header.encode()))
                 || !disk.tryZero(temporary, SegmentHeader.BYTES, bytes)) {
             disk.delete(temporary);
