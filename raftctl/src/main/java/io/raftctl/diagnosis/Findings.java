@@ -34,6 +34,14 @@ public record Findings(
         return Causes.of(view, all());
     }
 
+    /** Returns a line for each cause that concerns this node. */
+    public List<String> about(String node) {
+        return causes().stream()
+                .filter(cause -> cause.nodes().contains(node))
+                .map(Cause::brief)
+                .toList();
+    }
+
     /** Returns the reasons of {@code health} and what explains them, or nothing if it has none. */
     public List<Finding> all() {
         if (!view.isAnswered()) {

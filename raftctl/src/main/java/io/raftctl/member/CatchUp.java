@@ -7,6 +7,7 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.SnapshotWatch;
 import io.raftctl.cluster.TransferRestarts;
+import io.raftctl.diagnosis.Findings;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -20,6 +21,7 @@ import io.raftd.quorum.Fitness;
 import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -133,15 +135,17 @@ final class CatchUp {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted while waiting for " + id);
         }
         if (deadline.isOver()) {
-            throw new Failure(
-                    ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout");
+            throw new Failure(ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout")
+                    .withDetails(new Findings(view).about(id));
         }
         if (stall.isOver()) {
+            List<String> details = new ArrayList<>(List.of(describeProgress(view, node)));
+            details.addAll(new Findings(view).about(id));
             throw new Failure(
                             ErrorCode.WAIT_TIMED_OUT,
                             id + " made no progress for "
                                     + Phrases.duration(stallTimeout.toMillis()))
-                    .withDetails(List.of(describeProgress(view, node)));
+                    .withDetails(details);
         }
     }
 

@@ -7,6 +7,7 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.SnapshotWatch;
 import io.raftctl.cluster.TransferRestarts;
+import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Transfer;
@@ -148,11 +149,12 @@ final class SnapshotInstall {
         }
         reached = further;
         deadline.check(new Failure(
-                ErrorCode.WAIT_TIMED_OUT,
-                member.name()
-                        + (match < index
-                                ? " has not reached index " + index
-                                : " has not installed the snapshot")));
+                        ErrorCode.WAIT_TIMED_OUT,
+                        member.name()
+                                + (match < index
+                                        ? " has not reached index " + index
+                                        : " has not installed the snapshot"))
+                .withDetails(new Findings(view).about(member.name())));
         return match >= index;
     }
 

@@ -217,6 +217,20 @@ class MemberAddCommandTest {
     }
 
     @Test
+    void stallNamesTheDiskThatIsTooSmall() {
+        cluster.lag(n4, 100_000);
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            io.raftd.protocol.wire.Status.Builder status = node.status();
+            if (node.id().equals("n4")) {
+                status.setDiskFreeBytes(20 << 20);
+            }
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+        assertThat(add("--stall-timeout", "1s").err())
+                .contains("n4 made no progress for 1 s", "n4 has 20 MiB of disk left");
+    }
+
+    @Test
     void showsProgressBarOnTerminalButNotWhenQuiet() {
         cluster.lag(n4, 100_000);
         Cli cli = cluster.cli().with("RAFTCTL_STDERR_TTY", "1");

@@ -31,7 +31,7 @@ public final class DiskWarnings {
     /** Reports what has changed since the last call. */
     public void observe(boolean full, @Nullable String snapshotProblem) {
         if (snapshotProblem != null && !snapshotFailed) {
-            log.warn("{}; next: check the disk, then: raftctl snapshot take", snapshotProblem);
+            log.warn("{}; next: check the disk, then: raftctl doctor", snapshotProblem);
             recordFault("snapshot", snapshotProblem);
         } else if (snapshotFailed && snapshotProblem == null) {
             log.info("snapshots succeed again");
