@@ -222,9 +222,13 @@ public record MemberAdvice(ClusterView view) {
             return List.of(Step.of("compare its certificate with yours:")
                     .command("tls", "show", node.address()));
         }
-        if (node.witness() != null) {
-            return List.of(Step.of("check your network path to it, or upgrade " + node.witness()
-                    + " so that it relays"));
+        String witness = node.witness();
+        if (witness != null) {
+            return List.of(Step.of(
+                    canRelay(witness)
+                            ? "check the network to it, from here and from " + witness
+                            : "check your network path to it, or upgrade " + witness
+                                    + " so that it relays"));
         }
         List<Step> other = MemberLookup.hasLostDisk(view, node) ? null : ifMoved(node);
         other = other == null ? bySuccessor(node) : other;
@@ -257,6 +261,13 @@ public record MemberAdvice(ClusterView view) {
             steps.add(remove("if it is gone for good:", node).otherwise());
         }
         return steps;
+    }
+
+    /** Returns whether a member runs 1.0.0 or later, which brought both relays and priorities. */
+    private boolean canRelay(String id) {
+        return view.allCalled(id).stream()
+                .map(NodeView::status)
+                .anyMatch(status -> status != null && status.hasLeaderPriority());
     }
 
     /**

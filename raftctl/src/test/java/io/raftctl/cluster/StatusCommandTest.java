@@ -159,6 +159,21 @@ class StatusCommandTest {
     }
 
     @Test
+    void advisesAnUpgradeOnlyForAWitnessThatCannotRelay() {
+        Status.Builder follower = cluster.node(2).status().clearLeaderPriority();
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder().setStatus(follower)));
+        cluster.node(1).close();
+        cluster.node(3).close();
+        assertThat(cluster.cli().run("status").out()).contains("upgrade n2");
+        follower.setLeaderPriority(50);
+        assertThat(cluster.cli().run("status").out())
+                .contains("from here and from n2")
+                .doesNotContain("upgrade");
+    }
+
+    @Test
     void agreesWithHealthAboutALeaderThatServesNoReads() {
         cluster.on(
                 OpCase.BARRIER, (node, request, body) -> Answer.failed(ErrorCode.FAILED, "stuck"));
