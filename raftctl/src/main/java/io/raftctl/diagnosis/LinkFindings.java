@@ -48,12 +48,18 @@ public final class LinkFindings {
     }
 
     private static Finding unconnected(ClusterView view, BrokenLink link, boolean oneWay) {
+        MemberAdvice advice = new MemberAdvice(view);
+        List<Step> steps = advice.link(link);
+        if (steps.isEmpty() && hasOldMembers(view, link.from())) {
+            // It learns the address from the log.
+            steps = advice.behind(link.from().name());
+        }
         return Finding.of(
                         FindingCode.NO_CONNECTION,
                         List.of(link.from().name(), link.to().name()),
                         link.reason().message(),
                         Step.run("-e", link.from().actualAddress(), "status", "-o", "wide"))
-                .advising(new MemberAdvice(view).link(link))
+                .advising(steps)
                 .explained(
                         Split.knows(link.to(), link.from())
                                 ? "The opposite direction " + (oneWay ? "works." : "fails too.")
@@ -63,6 +69,14 @@ public final class LinkFindings {
                 .with("to", link.to().name())
                 .with("cause", link.cause())
                 .with("oneWay", oneWay);
+    }
+
+    private static boolean hasOldMembers(ClusterView view, NodeView node) {
+        Long newest = view.configIndex();
+        return view.hasCommittedMembers()
+                && newest != null
+                && node.status() != null
+                && node.status().getConfigIndex() < newest;
     }
 
     /** Returns whether a finding that sums up links includes that of another finding. */

@@ -7,6 +7,7 @@ import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Steps;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -114,6 +115,15 @@ class CausesTest {
         nodes.subList(0, 2).forEach(node -> node.removeVoters(3));
         nodes.subList(2, 5).forEach(node -> node.setConfigIndex(5));
         assertThat(told(5)).startsWith("The network is split: n3 n4 n5 | n1 n2, for 12 s");
+    }
+
+    @Test
+    void nodeThatHasMissedAMoveIsToldToCatchUp() {
+        cut("1", "2", "refused");
+        nodes.get(0).getBrokenLinksBuilder(0).setAddress("10.0.0.9:7001");
+        nodes.subList(1, 5).forEach(node -> node.setConfigIndex(5));
+        assertThat(Steps.firstCommand(causes(5).get(0).steps()))
+                .containsExactly("wait", "caught-up=n1");
     }
 
     @Test
