@@ -78,7 +78,11 @@ final class StoryCheck {
         List<JsonObject> outages = history.objects("outages");
         outages.forEach(this::checkHappened);
         for (Period real : longOnes) {
-            checkTold(real, outages.stream().filter(told -> matches(told, real)).toList());
+            List<JsonObject> told =
+                    outages.stream().filter(each -> matches(each, real)).toList();
+            boolean onlyOthers =
+                    areClocksSteady() && told.stream().allMatch(each -> isOfAnother(each, real));
+            checkTold(real, onlyOthers ? List.of() : told);
         }
     }
 

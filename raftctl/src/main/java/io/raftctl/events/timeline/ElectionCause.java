@@ -8,6 +8,7 @@ import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,8 @@ final class ElectionCause {
             return Cause.LEADER_STOPPED;
         } else if (preceded(EventType.STARTED)) {
             return afterStart();
+        } else if (followsAFailedHandover()) {
+            return Cause.NEWER_TERM;
         } else if (contact != null && contact.leader() != null) {
             return contact.source().isLeaderGone() ? Cause.LEADER_GONE : Cause.LEADER_SILENT;
         } else if ("newer_term".equals(reason)
@@ -70,6 +73,14 @@ final class ElectionCause {
             return Cause.FIRST_ELECTION;
         }
         return contact == null ? Cause.UNKNOWN : afterStart();
+    }
+
+    /** Returns whether the former leader gave way to a successor that then did not win. */
+    private boolean followsAFailedHandover() {
+        NodeEvent resigned = recorded(EventType.STEPPED_DOWN);
+        return resigned != null
+                && "handed_over".equals(resigned.reason())
+                && preceded(EventType.STEPPED_DOWN);
     }
 
     /** Returns the cause if a node has just started. A start that ends an outage is no cause. */
@@ -88,7 +99,7 @@ final class ElectionCause {
                 new Words("first election", "in the first election of the cluster");
             case LEADER_GONE, LEADER_SILENT -> silence(requireNonNull(contact));
             case QUORUM_LOST -> quorumLost(requireNonNull(succession));
-            case TRANSFER -> Words.after(former + " handed over" + motive(), "");
+            case TRANSFER -> Words.after(former + " handed over" + motive(election.leader()), "");
             case LEADER_REMOVED ->
                 Words.after(
                         former + " left the voters",
@@ -96,7 +107,13 @@ final class ElectionCause {
             case LEADER_STOPPED -> Words.after(former + stop(), "");
             case RESTART ->
                 preceded(EventType.STARTED) ? restart() : noLeader(requireNonNull(contact));
-            case NEWER_TERM -> Words.after(former + " saw a newer term on " + rival(), "");
+            case NEWER_TERM ->
+                Words.after(
+                        former
+                                + (followsAFailedHandover()
+                                        ? "'s handover failed" + motive(rival())
+                                        : " saw a newer term on " + rival()),
+                        "");
             case UNKNOWN -> new Words("unknown", "for an unknown reason");
         };
     }
@@ -114,9 +131,9 @@ final class ElectionCause {
         return requireNonNull(recorded(EventType.STEPPED_DOWN)).to();
     }
 
-    private String motive() {
+    private String motive(@Nullable String target) {
         NodeEvent transfer = recorded(EventType.TRANSFER_STARTED);
-        return transfer != null && election.leader().equals(transfer.target())
+        return transfer != null && Objects.equals(target, transfer.target())
                 ? EventText.transferMotive(transfer)
                 : "";
     }

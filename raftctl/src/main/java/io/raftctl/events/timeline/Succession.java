@@ -57,7 +57,7 @@ final class Succession {
         if (loss.isDated()) {
             return !loss.isTransfer() || vacancy().isNotable();
         }
-        if (isBeforeClockJump() || next != null && endsALongSilence(next)) {
+        if (isBeforeClockJump() || next != null && endsALongSilence(next, coverage)) {
             return true;
         }
         Set<String> missedBy = loss.missedBy();
@@ -76,7 +76,7 @@ final class Succession {
     /**
      * Returns whether too many voters for a quorum had long heard no leader, as after a restart.
      */
-    private boolean endsALongSilence(Election election) {
+    private boolean endsALongSilence(Election election, JournalCoverage coverage) {
         Set<String> leaderless = new HashSet<>();
         for (NodeEvent e : former.events().all(each -> loss.voters.contains(each.node()))) {
             if (e.is(EventType.LEADER_CHANGED) && e.leader() != null) {
@@ -85,7 +85,8 @@ final class Succession {
                 leaderless.add(e.node());
             }
         }
-        return leaderless.contains(election.leader())
+        return (leaderless.contains(election.leader())
+                        || !coverage.nodes().contains(election.leader()))
                 && loss.voters.size() - leaderless.size() < Voters.majority(loss.voters.size());
     }
 

@@ -35,6 +35,19 @@ class LeaderChangeTest {
     }
 
     @Test
+    void leaderWhoseSuccessorLostIsNotCalledSilent() {
+        journals.event("n1", "transfer_started", 1, "target", "n2", "diskStalled", true)
+                .campaigns("n2", 2, true)
+                .event("n1", "stepped_down", 1, "reason", "handed_over", "to", "n2")
+                .pause(1500)
+                .silence("n3", 2, "n1", 1500)
+                .campaigns("n3", 3, false)
+                .vote("n1", "n3", 3, null)
+                .wins("n3", 3, 2, "n1", "n3");
+        assertThat(rows()).last().asString().startsWith("n3, n1's handover failed (disk stalled),");
+    }
+
+    @Test
     void outageStartsAtLastContactOfAnyVoter() {
         journals.silence("n2", 1, "n1", 1000).pause(60_000);
         campaign(61_000).cast("n3", "n2", 2, null, "n1", 278, false).wins("n2", 2, 2, "n2", "n3");

@@ -336,14 +336,16 @@ class OutageTest {
         assertThat(stories(journals.all())).isEmpty();
     }
 
-    @Test
-    void majorityThatHeardNoLeaderSinceItsStartProvesAnOutage() {
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void majorityThatHeardNoLeaderSinceItsStartProvesAnOutage(String winner) {
         journals.event("n2", "started", 1).event("n3", "started", 1).pause(11_000);
         journals.silence("n2", 1, null, 11_000)
                 .silence("n3", 1, null, 11_000)
-                .campaigns("n2", 2, false)
-                .cast("n3", "n2", 2, null, null, 11_000, false)
-                .wins("n2", 2, 3, "n2", "n3");
+                .campaigns(winner, 2, false)
+                .cast("n3", winner, 2, null, null, 11_000, false)
+                .wins(winner, 2, 3, winner, "n3")
+                .follows("n3", winner, 2);
         assertThat(stories(journals.of("n2", "n3")))
                 .singleElement()
                 .asString()
