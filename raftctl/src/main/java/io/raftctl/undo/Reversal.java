@@ -8,6 +8,7 @@ import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Txn;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What an undo does about one key that the mistake has changed. */
@@ -59,6 +60,9 @@ final class Reversal {
     /** Whether the change is that of an earlier undo, which has overtaken somebody's deletion. */
     private boolean corrects;
 
+    /** What the mistake called for until the lease that it gave the key expired, or null. */
+    private @Nullable Action beforeExpiry;
+
     private boolean leaseEnded;
     private boolean done;
 
@@ -90,7 +94,7 @@ final class Reversal {
 
     /** Returns the action that the mistake itself has called for. */
     Action original() {
-        return corrects ? Action.BRING_BACK : action();
+        return corrects ? Action.BRING_BACK : Objects.requireNonNullElse(beforeExpiry, action());
     }
 
     ByteString key() {
@@ -114,6 +118,17 @@ final class Reversal {
     /** Records a further change that is part of the mistake. */
     void continued(KeyValue item) {
         after = item;
+        beforeExpiry = null;
+    }
+
+    /** Records the expiry of the lease that the mistake gave the key. */
+    void expired(KeyValue deletion) {
+        beforeExpiry = action();
+        after = deletion;
+    }
+
+    boolean hasExpired() {
+        return beforeExpiry != null;
     }
 
     void writtenSince(KeyValue item) {

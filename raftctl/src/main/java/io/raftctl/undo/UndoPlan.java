@@ -51,7 +51,7 @@ final class UndoPlan {
             if (item.getVersion() == 0
                     && known.mayExpire()
                     && isExpiry.test(change.getLogIndex())) {
-                known.continued(item);
+                known.expired(item);
             } else if (known.mayBeOvertakenBy(item)
                     && known.isAmong(operations.apply(change.getLogIndex()))) {
                 keys.put(item.getKey(), Reversal.correcting(change));
@@ -64,6 +64,13 @@ final class UndoPlan {
     /** Returns the keys that differ because of the mistake, in order. */
     Stream<Reversal> changed() {
         return keys.values().stream().filter(reversal -> !reversal.isEmpty());
+    }
+
+    /** Counts the keys that the mistake has created, and that have expired since. */
+    long expired() {
+        return keys.values().stream()
+                .filter(each -> each.hasExpired() && each.isEmpty())
+                .count();
     }
 
     /** Returns the keys whose change is reversed, or is going to be. */

@@ -67,6 +67,9 @@ record UndoReport(
                         + keys(keys));
             }
         }
+        if (deeds.isEmpty() && plan.expired() > 0) {
+            deeds.add("created only keys that have expired since");
+        }
         List<String> callers = mistake.callers().stream()
                 .map(name -> Text.printable(name.getBytes(StandardCharsets.UTF_8)))
                 .toList();

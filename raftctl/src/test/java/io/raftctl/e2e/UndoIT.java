@@ -267,6 +267,9 @@ class UndoIT {
             client.put("app/plain", "v");
             client.delete(Keys.prefix("app/"));
             String deletion = newestIndex(daemons, "app/");
+            client.put("brief", "v", Duration.ofSeconds(1));
+            String created = newestIndex(daemons, "brief");
+            await().atMost(BOUND).until(() -> client.get("brief").isEmpty());
             client.put("kept", "right");
             client.put("kept", "wrong", Duration.ofSeconds(1));
             String expiring = newestIndex(daemons, "kept");
@@ -280,7 +283,11 @@ class UndoIT {
                             "Brought back 2 keys",
                             "its lease has ended: app/timed",
                             "a lock: app/lock/");
+            assertThat(daemons.succeed("undo", expiring, "--dry-run").out())
+                    .contains("changed 1 key");
             daemons.succeed("undo", expiring, "--yes");
+            assertThat(daemons.succeed("undo", created, "--dry-run").out())
+                    .contains("created only keys that have expired since");
 
             assertThat(scan(client)).containsOnlyKeys("app/leased", "app/plain");
             assertThat(daemons.look("kv", "get", "kept").get("value").getAsString())
