@@ -114,8 +114,13 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         return true;
     }
 
-    /** A command may run into a fault that nothing has shown yet, but it must not be refused. */
+    /**
+     * A command may run into a fault that nothing has shown yet, but it must not be refused, unless
+     * it has itself brought that fault to light.
+     */
     private boolean run(List<String> words) {
+        boolean mayUncover =
+                words.contains("update") && truth.world().leader() == null && hidesACutLink();
         Workstation.Result result = raftctl.run(
                 words.contains("wait") && !words.contains("--timeout")
                         ? Stream.concat(words.stream(), Stream.of("--timeout", "15s"))
@@ -123,15 +128,23 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                         : words);
         Violation.unless(
                 Stream.of(
-                                ErrorCode.USAGE,
-                                ErrorCode.REFUSED,
-                                ErrorCode.NOT_FOUND,
-                                ErrorCode.MISMATCH)
-                        .noneMatch(code -> code.exit() == result.exit()),
+                                        ErrorCode.USAGE,
+                                        ErrorCode.REFUSED,
+                                        ErrorCode.NOT_FOUND,
+                                        ErrorCode.MISMATCH)
+                                .noneMatch(code -> code.exit() == result.exit())
+                        || result.exit() == ErrorCode.REFUSED.exit() && mayUncover,
                 "Advice is refused: %s",
                 result);
         correctAddresses(result);
         return result.exit() == 0;
+    }
+
+    /** Returns whether a link is cut to a member that has moved, where no node has tried it yet. */
+    private boolean hidesACutLink() {
+        return truth.troubles().links().stream()
+                .anyMatch(link ->
+                        link.cut() && truth.answers(link.to()) && !truth.isInPlace(link.to()));
     }
 
     /** Returns whether the deed could be done to at least one of the nodes. */
