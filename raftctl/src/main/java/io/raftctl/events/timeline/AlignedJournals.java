@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ final class AlignedJournals {
     /** Clocks that differ by no more than this count as equal. */
     static final long SKEW_MS = 1000;
 
+    private final NavigableMap<Long, TermEvents> terms;
     private final Map<String, JournalSpan> spans = new TreeMap<>();
     private final Map<String, Long> aheadMs = new HashMap<>();
     private final List<NodeEvent> events = new ArrayList<>();
@@ -36,6 +38,7 @@ final class AlignedJournals {
             JournalCoverage coverage,
             NavigableMap<Long, TermEvents> terms,
             @Nullable Election next) {
+        this.terms = terms;
         for (JournalSpan span : coverage.spans(next == null ? Long.MAX_VALUE : next.term())) {
             spans.put(span.node, span);
         }
@@ -100,6 +103,12 @@ final class AlignedJournals {
     /** Returns the trusted events with their corrected times, one journal after another. */
     List<NodeEvent> events() {
         return events;
+    }
+
+    /** Returns the events of the terms after this one, as recorded and whatever their clocks. */
+    Stream<NodeEvent> after(long term) {
+        return terms.tailMap(term, false).values().stream()
+                .flatMap(each -> each.all(e -> true).stream());
     }
 
     boolean reportedQuorumBefore(NodeEvent e) {

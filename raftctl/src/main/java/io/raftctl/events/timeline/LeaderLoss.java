@@ -301,11 +301,18 @@ final class LeaderLoss {
 
     /** Returns whether the leader soon asked for pre-votes, which shows that it still ran. */
     private boolean campaignedAtOnce() {
-        long untilMs = timeMs() + 2 * WAKING_MS;
-        return journals.events().stream()
-                .anyMatch(e -> e.term() > former.term()
-                        && former.leader().equals(e.candidate())
-                        && e.timeMs() <= untilMs);
+        return journals.after(former.term())
+                .filter(e -> former.leader().equals(e.candidate()))
+                .map(this::sinceLoss)
+                .anyMatch(ms -> ms != null && ms <= 2 * WAKING_MS);
+    }
+
+    /** Returns how long after the loss an event was. A voter's wait tells that without a clock. */
+    private @Nullable Long sinceLoss(NodeEvent e) {
+        if (journals.has(e)) {
+            return journals.timeMs(e) - timeMs();
+        }
+        return former.leader().equals(e.leader()) ? e.silentMs() : null;
     }
 
     /** Returns the voters whose silence made a running leader step down. */

@@ -369,6 +369,35 @@ class OutageTest {
     }
 
     @Test
+    void leaderThatCampaignedAtOnceIsNotBlamedAlthoughItsWitnessHasSetItsClock() {
+        journals.silence("n2", 1, "n1", 1000)
+                .event(
+                        "n2",
+                        "prevote",
+                        2,
+                        "candidate",
+                        "n1",
+                        "voter",
+                        "n2",
+                        "granted",
+                        true,
+                        "leader",
+                        "n1",
+                        "silentMs",
+                        1800)
+                .pause(10_000)
+                .skew("n2", 90_000)
+                .event("n2", "clock_jumped", 1, "byMs", 90_000)
+                .pause(10_000)
+                .silence("n2", 1, "n1", 21_000);
+        elect("n2", "n3");
+        assertThat(stories(journals.of("n2")))
+                .singleElement()
+                .asString()
+                .doesNotContain("n1 did not answer");
+    }
+
+    @Test
     void leaderThatIsHeardAgainHadNotExited() {
         leaderExits().follows("n3", "n1", 1);
 
