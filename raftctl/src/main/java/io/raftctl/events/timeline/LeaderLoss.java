@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,25 +167,54 @@ final class LeaderLoss {
 
     /**
      * Moves each contact back to the start of a pause in which that message may have waited, unless
-     * a voter that was awake, or the leader's journal, shows that it led after that pause.
+     * a node that was awake, or the leader's journal, shows that it led after that pause.
      */
     private void allowForPauses() {
         long electedMs = former.timeMs() - journals.ahead(former.leader());
         Map<String, Fault> pauses = new HashMap<>();
-        contacts.forEach(
-                (voter, heardMs) -> journals.faults(voter, heardMs - WAKING_MS, heardMs).stream()
-                        .filter(fault -> fault.kind() == Kind.PAUSED && fault.fromMs() < heardMs)
-                        .forEach(pause -> pauses.put(voter, pause)));
+        contacts.forEach((voter, heardMs) ->
+                pausesBefore(voter, heardMs).forEach(pause -> pauses.put(voter, pause)));
         long ledMs = contacts.entrySet().stream()
                 .filter(contact -> !pauses.containsKey(contact.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .reduce(end != null && end.is(EventType.STARTED) ? aliveMs : electedMs, Math::max);
         pauses.forEach((voter, pause) -> {
-            if (ledMs <= pause.toMs()) {
+            if (Math.max(ledMs, lastChangeMs()) <= pause.toMs()) {
                 contacts.put(voter, Math.max(electedMs, pause.fromMs()));
                 woken.add(voter);
             }
         });
+    }
+
+    /** Returns the pauses in which a message that the node read at this time may have waited. */
+    private Stream<Fault> pausesBefore(String node, long readMs) {
+        return journals.faults(node, readMs - WAKING_MS, readMs).stream()
+                .filter(fault -> fault.kind() == Kind.PAUSED && fault.fromMs() < readMs);
+    }
+
+    /**
+     * Returns when a node last got a configuration that cannot have waited for it, or 0. The end of
+     * a change cannot if it took that node's answer to the beginning.
+     */
+    private long lastChangeMs() {
+        boolean needsAll = Voters.majority(voters.size()) == voters.size();
+        Map<String, Long> jointMs = new HashMap<>();
+        long lastMs = 0;
+        for (NodeEvent e : journals.events()) {
+            if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
+                long answeredMs = needsAll && voters.contains(e.node())
+                        ? jointMs.getOrDefault(e.node(), 0L)
+                        : 0;
+                if (pausesBefore(e.node(), e.timeMs())
+                        .allMatch(pause -> pause.toMs() <= answeredMs)) {
+                    lastMs = Math.max(lastMs, e.timeMs());
+                }
+                if (e.isJoint()) {
+                    jointMs.put(e.node(), e.timeMs());
+                }
+            }
+        }
+        return lastMs;
     }
 
     /**

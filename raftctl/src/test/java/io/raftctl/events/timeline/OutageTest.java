@@ -397,6 +397,23 @@ class OutageTest {
                 .doesNotContain("n1 did not answer");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void changeOfVotersShowsThatTheLeaderOutlivedAPause(boolean hasLearner) {
+        journals.event("n3", "paused", 1, "pausedMs", 6000).pause(400);
+        if (hasLearner) {
+            journals.event("n2", "config_changed", 1, "index", 9, "voters", List.of("n3"));
+        } else {
+            journals.event(
+                    "n3", "config_changed", 1, "index", 8, "voters", List.of("n3"), "joint", true);
+        }
+        journals.event("n3", "config_changed", 1, "index", 9, "voters", List.of("n3"))
+                .silence("n3", 1, "n1", 0)
+                .campaigns("n3", 2, true)
+                .wins("n3", 2, 1, "n3");
+        assertThat(stories(journals.of("n2", "n3"))).isEmpty();
+    }
+
     @Test
     void leaderThatIsHeardAgainHadNotExited() {
         leaderExits().follows("n3", "n1", 1);
