@@ -11,7 +11,6 @@ import io.raftctl.output.Text;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
-import io.raftd.raft.model.EntryType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,8 +189,7 @@ public final class LogTailReader {
         int maxBytes = (int) Math.min(Integer.MAX_VALUE, PAGE_BYTES + extraBytes);
         List<Line> lines = new ArrayList<>();
         byte[] records = log.remote.records(from, maxBytes);
-        boolean configures = RecordDecoder.entries(records, from).stream()
-                .anyMatch(entry -> entry.type() == EntryType.CONFIGURATION);
+        boolean configures = RecordDecoder.hasConfiguration(records, from);
         log.decoder.read(
                 records,
                 from,

@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,13 @@ public final class RecordDecoder {
         return new LogDecoder(prefix).read(bytes, first, LogDecoder.Past.NONE, to);
     }
 
-    public static List<Entry> entries(byte[] bytes, long first) {
+    /** Returns whether one of the records is a configuration. */
+    public static boolean hasConfiguration(byte[] bytes, long first) {
+        return entries(bytes, first).stream()
+                .anyMatch(entry -> entry.type() == EntryType.CONFIGURATION);
+    }
+
+    static List<Entry> entries(byte[] bytes, long first) {
         List<Entry> entries = new ArrayList<>();
         int at = 0;
         while (at < bytes.length) {
