@@ -286,7 +286,7 @@ class UndoIT {
             assertThat(daemons.succeed("undo", expiring, "--dry-run").out())
                     .contains("changed 1 key");
             daemons.succeed("undo", expiring, "--yes");
-            assertThat(daemons.succeed("undo", created, "--dry-run").out())
+            assertThat(daemons.succeed("undo", created, "--dry-run").err())
                     .contains("created only keys that have expired since");
 
             assertThat(scan(client)).containsOnlyKeys("app/leased", "app/plain");
