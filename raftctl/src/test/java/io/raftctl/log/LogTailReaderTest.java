@@ -133,7 +133,7 @@ class LogTailReaderTest {
         fill(600, 10);
         log.configured(Configuration.of(
                 List.of(new Member(new ReplicaId("n1", new UUID(1, 3)), "127.0.0.1:7009"))));
-        last++;
+        last = 601;
         assertThat(tail().lines().get(199).summary())
                 .contains(unknown ? "change unknown" : "127.0.0.1:7009");
     }
