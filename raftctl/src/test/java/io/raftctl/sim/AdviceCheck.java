@@ -119,6 +119,14 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
      * it has itself brought that fault to light.
      */
     private boolean run(List<String> words) {
+        Violation.unless(
+                !words.contains(Orders.TYPO)
+                        || truth.world().nodes().stream()
+                                .filter(node -> words.contains(node.id()))
+                                .filter(node -> node.commandLine().advertised().equals(Orders.TYPO))
+                                .noneMatch(truth::isInPlace),
+                "Help does harm: advice names an address at which nothing answers: %s",
+                words);
         boolean mayUncover =
                 words.contains("update") && truth.world().leader() == null && hidesACutLink();
         Workstation.Result result = raftctl.run(
