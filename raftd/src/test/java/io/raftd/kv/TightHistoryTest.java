@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,12 +88,12 @@ class TightHistoryTest {
         }
 
         void sendTo(FiledStore follower, LongConsumer meanwhile) throws IOException {
-            byte[] part = node.directory.send(index, 0, 5000);
+            byte[] part = node.directory.sender().send(index, 0, 5000);
             for (long back = 0;
                     part.length > 0 && follower.directory.receiver().receive(index, back, part); ) {
                 back += part.length;
                 meanwhile.accept(back);
-                part = node.directory.send(index, back, 5000);
+                part = node.directory.sender().send(index, back, 5000);
             }
         }
 
@@ -199,19 +198,26 @@ class TightHistoryTest {
         assertThat(withExcerpt).isPositive();
     }
 
-    /** After 70,000 bytes, a lender is half sent. That costs its borrower, but no later change. */
+    static Stream<Arguments> transfers() {
+        return Stream.of(400_000, 100_000_000)
+                .flatMap(room -> Stream.iterate(
+                                10_000, sent -> sent <= 150_000, sent -> sent + 10_000)
+                        .map(sent -> Arguments.of(room, sent)));
+    }
+
+    /** After 70,000 bytes comes a lender that is longer than a part. */
     @ParameterizedTest
-    @CsvSource({"10000, 0", "40000, 0", "70000, 9", "80000, 0", "130000, 0"})
-    void leaderThatThinsDuringATransferPassesOnWhatItKeeps(int after, int lost) throws IOException {
+    @MethodSource("transfers")
+    void leaderThatThinsDuringATransferPassesOnWhatItKeeps(int room, int after) throws IOException {
         Run run = new Run(5, Load.MIXED);
         FiledStore follower = new FiledStore(new CrashableFiles());
-        follower.disk.limit(400_000);
+        follower.disk.limit(room);
         follower.directory.write(0, ByteBuffer.allocate(250_000));
         run.sendTo(follower, sent -> run.shrunkTo(sent > after ? 100_000 : 100_000_000));
         long oldest = run.oldest();
         follower.directory.receiver().markReceived(run.index);
         run.node = run.restart(follower.disk.powerLost(), run.snapshot);
-        assertThat(run.oldest()).isLessThanOrEqualTo(oldest + lost);
+        assertThat(run.oldest()).isLessThanOrEqualTo(oldest);
     }
 
     @Test

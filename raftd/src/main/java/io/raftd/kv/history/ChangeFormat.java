@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The old cell comes first. The distance leads back to the key's previous change, or is 0, so the
  * bytes are valid at any position.
  */
-enum ChangeFormat {
+public enum ChangeFormat {
     /** The only format below feature level {@value History#BORROWING_LEVEL}. */
     FIXED(0),
 
@@ -58,7 +58,7 @@ enum ChangeFormat {
     }
 
     /** Returns the length of a change with this frame, or -1 if none can have it. */
-    static int length(int frame) {
+    public static int length(int frame) {
         int length = frame & (1 << LENGTH_BITS) - 1;
         return frame >>> LENGTH_BITS < BY_CODE.length && length >= MIN_BYTES && length <= MAX_BYTES
                 ? length

@@ -24,8 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Implements {@link HistoryFiles} with files of equal length, and sends a snapshot's history to the
- * {@link HistoryReceiver} of another node.
+ * Implements {@link HistoryFiles} with files of equal length.
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
@@ -52,6 +51,7 @@ public final class HistoryDirectory implements HistoryFiles {
 
     private final DataFiles directory;
     final int fileBytes;
+    private final HistorySender sender = new HistorySender(this);
     private final HistoryReceiver receiver = new HistoryReceiver(this);
     private Consumer<String> warnings = problem -> {
         throw new IllegalStateException(problem);
@@ -109,12 +109,20 @@ public final class HistoryDirectory implements HistoryFiles {
         });
     }
 
+    public HistorySender sender() {
+        return sender;
+    }
+
     public HistoryReceiver receiver() {
         return receiver;
     }
 
     void warn(String problem) {
         warnings.accept(problem);
+    }
+
+    long excerptEnd() {
+        return excerpt.end();
     }
 
     long written() {
@@ -155,6 +163,13 @@ public final class HistoryDirectory implements HistoryFiles {
                 files,
                 MARK,
                 name -> new Mark(Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));
+    }
+
+    /** Returns where the history of a snapshot ends, or 0 if it has none. */
+    long endOf(long index) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            return endOf(files, index);
+        }
     }
 
     private static long endOf(DataFiles files, long index) throws IOException {
@@ -306,10 +321,7 @@ public final class HistoryDirectory implements HistoryFiles {
 
     @Override
     public InputStream readIndex(long snapshot) throws IOException {
-        long end;
-        try (DataFiles files = directory.forAnotherThread()) {
-            end = endOf(files, snapshot);
-        }
+        long end = endOf(snapshot);
         String file = new Mark(snapshot, end).file();
         return end == 0
                 ? InputStream.nullInputStream()
@@ -336,7 +348,6 @@ public final class HistoryDirectory implements HistoryFiles {
      */
     @Override
     public Extent rewind(long index) throws IOException {
-
         deleted = 0;
         excerpt = ExcerptFile.NONE;
         durable = 0;
@@ -440,22 +451,6 @@ public final class HistoryDirectory implements HistoryFiles {
         } catch (IOException e) {
             warnings.accept("cannot send all of the history: " + FileProblem.reason(e));
             return older.end();
-        }
-    }
-
-    /** See {@link SnapshotStore#readHistory}. */
-    public byte[] send(long index, long back, int maxBytes) throws IOException {
-        try (DataFiles files = directory.forAnotherThread()) {
-            long end = endOf(files, index) - back;
-            long length = Math.min(Math.min(STEP, maxBytes), tailBytes(index) - back);
-            if (end <= 0 || length <= 0) {
-                return new byte[0];
-            }
-            long start = Math.max(end - length, startOfFile(end - 1));
-            long whole = excerpt.end();
-            start = end > whole ? Math.max(start, whole) : start;
-            ByteBuffer bytes = ByteBuffer.allocate((int) (end - start));
-            return readStep(files, start, bytes) == bytes.capacity() ? bytes.array() : new byte[0];
         }
     }
 
