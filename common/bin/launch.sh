@@ -77,6 +77,19 @@ java_version() {
     [ -n "$major" ]
 }
 
+# Sets $on_path to the directory of the java on the PATH, if there is one. macOS and version managers
+# put a stand-in there, which must be asked.
+find_java_on_path() {
+    on_path=$(command -v java) && on_path=$(readlink -f "$on_path") || return 0
+    on_path=${on_path%/bin/java}
+    if [ "$on_path" = /usr ] && [ -x /usr/libexec/java_home ]; then
+        on_path=$(/usr/libexec/java_home 2>/dev/null) || on_path=
+    elif ! [ -r "$on_path/release" ]; then
+        home=$(java -XshowSettings:properties -version </dev/null 2>&1 | sed -n 's/^ *java.home = //p')
+        on_path=${home:-$on_path}
+    fi
+}
+
 # Finds a Java >= 17 that has bin/$1, and sets $java_home, $version and $major. It prefers
 # JAVA_HOME, then the package's runtime, and otherwise takes the newest. Fails if there is none.
 find_java() {
@@ -88,11 +101,8 @@ find_java() {
         fi
     done
     newest=16 newest_version=
-    on_path=$(command -v java) && on_path=$(readlink -f "$on_path")
-    # On macOS, /usr/bin/java only stands in for an installed Java.
-    [ "$on_path" != /usr/bin/java ] || ! [ -x /usr/libexec/java_home ] ||
-        on_path=$(/usr/libexec/java_home 2>/dev/null) || on_path=
-    for home in ${on_path:+"${on_path%/bin/java}"} /usr/lib/jvm/*; do
+    find_java_on_path
+    for home in ${on_path:+"$on_path"} /usr/lib/jvm/*; do
         if [ -x "$home/bin/$1" ] && java_version "$home" && [ "$major" -gt "$newest" ]; then
             newest=$major newest_version=$version
             java_home=$home

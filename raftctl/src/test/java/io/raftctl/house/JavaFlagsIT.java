@@ -81,6 +81,14 @@ class JavaFlagsIT {
         checkout.built();
     }
 
+    /** Maven adds these flags to MAVEN_OPTS, and a JVM refuses two collectors. */
+    @Test
+    void buildLeavesTheCollectorToItsUser() {
+        assertThat(Sources.ROOT.resolve(".mvn/jvm.config"))
+                .content()
+                .doesNotContainPattern("Use.*GC");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "17, unknown",

@@ -65,6 +65,14 @@ class LauncherIT {
     }
 
     @Test
+    void asksAVersionManagersStandInForItsJava() throws Exception {
+        checkout.built();
+        Path home = checkout.java("managed jdk", "21", PRINT_ARGS);
+        checkout.having("sed").tool("java", "echo '    java.home = " + home + "' >&2");
+        assertThat(checkout.run(CTL).out()).startsWith(home + "/bin/java\n");
+    }
+
+    @Test
     void eachProgramGetsItsOwnClassPath() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", "echo \"$CLASSPATH\"");
