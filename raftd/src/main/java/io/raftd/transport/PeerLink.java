@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The outgoing connection to one other node. The link keeps reconnecting, one attempt at a time,
@@ -45,6 +46,9 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerLink implements ForwardingLink {
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
+
+    /** How much later than this node a peer may start without a warning. */
+    private static final long START_NANOS = 60_000_000_000L;
 
     /** After this silence a link is reported as broken, however long the election timeout is. */
     private static final long REPORTED_SILENCE_MS = 4000;
@@ -77,6 +81,11 @@ final class PeerLink implements ForwardingLink {
     private boolean refused;
     private @Nullable Long lostAt;
     private @Nullable UUID disk;
+    private final long createdAt;
+
+    /** Whether the last logged problem may only have been a peer that starts later. */
+    private boolean wasEarly;
+
     private int failures;
     private int unanswered;
     private int peerLevel;
@@ -104,6 +113,7 @@ final class PeerLink implements ForwardingLink {
     /** If {@code target} is null, the link accepts any node that answers at the address. */
     PeerLink(Dialer dialer, Hello.Purpose purpose, String address, @Nullable ReplicaId target) {
         this.dialer = dialer;
+        createdAt = dialer.loop().ticker().nanoTime();
         this.purpose = purpose;
         this.address = address;
         this.target = target;
@@ -322,8 +332,12 @@ final class PeerLink implements ForwardingLink {
         lostAt = ready == null ? lostAt : (Long) dialer.loop().ticker().nanoTime();
         ready = null;
         connection = null;
-        if (!closed && !why.equals(problem)) {
-            log.warn("no connection to {}: {}", name, why);
+        boolean early = lostAt == null
+                && REFUSED.stream().anyMatch(why::contains)
+                && dialer.loop().ticker().nanoTime() - createdAt < START_NANOS;
+        if (!closed && (!why.equals(problem) || early != wasEarly)) {
+            log.atLevel(early ? Level.INFO : Level.WARN).log("no connection to {}: {}", name, why);
+            wasEarly = early;
             problem = why;
         }
         if (receiver != null) {
