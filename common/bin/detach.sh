@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Implements raftd --detach. Source it after launch.sh.
+# Implements raftd start and --detach. Source it after launch.sh.
 #
 # A JVM can neither fork nor redirect its own output, so the node starts in the background with
 # both streams on a pipe. The launcher reads that until the node is ready. io.raftd.host.Detachment
@@ -13,11 +13,29 @@
 append_to_log='exec >/dev/null 2>&1
 while IFS= read -r line || [ -n "$line" ]; do printf "%s\n" "$line" >>"$1"; done'
 
+# Runs a command without the caller's further descriptors, such as the one that flock has locked.
+# One stays open if an argument names it, as in --config /dev/fd/63. dash can close only 3 to 9.
+# shellcheck disable=SC2016 # the other shell expands it
+close_descriptors='highest=9
+! (PATH=/dev/null && exec 99>&-) 2>/dev/null || highest=999999999
+for fd in /proc/$$/fd/* /dev/fd/*; do
+    fd=${fd##*/}
+    case $fd in [012] | *[!0-9]*) continue ;; esac
+    case "$* " in */fd/"$fd "*) continue ;; esac
+    [ "$fd" -gt $highest ] || eval "exec $fd>&-"
+done
+exec "$@"'
+
 # Replaces a background shell with a command that the terminal cannot stop. Such a shell already
 # ignores SIGINT and SIGQUIT. Its standard input is /dev/null, so the real one comes as number 9.
 leave_terminal() {
     trap '' TSTP
     exec <&9 9<&-
+    if command -v bash >/dev/null; then
+        set -- bash --norc -p -c "$close_descriptors" raftd "$@"
+    else
+        set -- /bin/sh -c "$close_descriptors" raftd "$@"
+    fi
     ! command -v setsid >/dev/null || exec setsid "$@"
     exec "$@"
 }
@@ -34,7 +52,7 @@ cancel() {
 # Runs the node's command. Exits with 0 when the node is ready, or else with the node's code.
 detach() {
     { scratch=$(mktemp -d) && mkfifo "$scratch/pipe"; } ||
-        refuse "--detach cannot create a pipe in ${TMPDIR:-/tmp}" "set TMPDIR to a writable directory"
+        refuse "cannot create a pipe in ${TMPDIR:-/tmp}" "set TMPDIR to a writable directory"
     # Opening the pipe for both directions first keeps the other two opens from blocking.
     # shellcheck disable=SC2094
     exec 9<&0 <>"$scratch/pipe" 8>"$scratch/pipe" <"$scratch/pipe"
@@ -63,7 +81,7 @@ detach() {
         esac
     done
     wait "$!" || exit
-    # --help and check end with 0 too, but a node that is stopped prints nothing.
+    # --help, check and a second start end with 0 too, but a node that is stopped prints nothing.
     [ -n "$answered" ] || { say "the node was stopped before it was ready" && exit 1; }
     exit 0
 }

@@ -50,6 +50,7 @@ public final class AtomicFile implements Closeable {
     /** Creates the temporary file for {@code target}. */
     public static AtomicFile create(Path target, Errors failure) {
         try {
+            requireReplaceable(target);
             Path temporary = Files.createTempFile(
                     directory(target),
                     target.getFileName() + ".tmp-",
@@ -72,10 +73,22 @@ public final class AtomicFile implements Closeable {
 
     /**
      * Replaces a file that has only one writer, by way of NAME.tmp, so that crashes leave at most
-     * one such file. If {@code mode}, such as "rw-r--r--", is null, the umask decides.
+     * one such file. If {@code mode}, such as "rw-r--r--", is null, the umask decides. A stream or
+     * a link stays, and is written to.
      */
     public static void replace(Path target, String text, @Nullable String mode, boolean fsync)
             throws IOException {
+        if (FileKind.of(target) == FileKind.STREAM) {
+            Files.writeString(target, text, StandardOpenOption.APPEND);
+            return;
+        }
+        requireReplaceable(target);
+        if (Files.isSymbolicLink(target)) {
+            // Let the kernel follow it, which refuses another user's link in a shared directory.
+            Files.writeString(target, "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            replace(target.toRealPath(), text, mode, fsync);
+            return;
+        }
         Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
         Files.deleteIfExists(temporary);
         Files.writeString(temporary, text, StandardOpenOption.CREATE_NEW);
@@ -86,6 +99,13 @@ public final class AtomicFile implements Closeable {
             fsync(temporary);
         }
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void requireReplaceable(Path target) throws IOException {
+        if (Files.exists(target) && !Files.isRegularFile(target)) {
+            throw new IOException(
+                    Files.isDirectory(target) ? "Is a directory" : "Not a regular file");
+        }
     }
 
     /** Renames a file or a directory atomically, and makes the new name durable. */

@@ -36,6 +36,19 @@ public final class Signals {
         }
     }
 
+    /**
+     * Returns whether a result of {@link #handle} says that the signal was ignored. The JVM then
+     * installs no handler for SIGHUP, SIGINT and SIGTERM.
+     */
+    public static boolean isIgnoring(Object handler) {
+        try {
+            return handler.equals(
+                    Class.forName("sun.misc.SignalHandler").getField("SIG_IGN").get(null));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JVM does not let signals be handled", e);
+        }
+    }
+
     /** Installs a {@code sun.misc.SignalHandler} and returns the previous handler. */
     public static Object install(String name, Object handler) {
         try {

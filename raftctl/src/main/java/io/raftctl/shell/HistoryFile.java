@@ -45,8 +45,13 @@ final class HistoryFile {
         if (!Files.exists(file)) {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
         }
-        Files.setPosixFilePermissions(file, OWNER_ONLY);
-        HistoryFile history = new HistoryFile(file);
+        // People link a history to /dev/null to turn it off.
+        if (Files.isRegularFile(file)) {
+            Files.setPosixFilePermissions(file, OWNER_ONLY);
+        } else if (!Files.isSameFile(file, Path.of("/dev/null"))) {
+            throw new IOException(file + " is not a regular file");
+        }
+        HistoryFile history = new HistoryFile(file.toRealPath());
         history.append("");
         return history;
     }

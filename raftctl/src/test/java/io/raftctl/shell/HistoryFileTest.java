@@ -1,6 +1,7 @@
 package io.raftctl.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,15 @@ class HistoryFileTest {
         assertThat(PosixFilePermissions.toString(
                         Files.getPosixFilePermissions(file.resolveSibling("."))))
                 .isEqualTo("rwx------");
+    }
+
+    @Test
+    void linkToSomethingElseKeepsItsMode() throws IOException {
+        Path other = Files.createDirectory(dir.resolve("other"));
+        var mode = Files.getPosixFilePermissions(other);
+        Path link = Files.createSymbolicLink(dir.resolve("history"), other);
+        assertThatThrownBy(() -> HistoryFile.open(link)).hasMessageContaining("not a regular file");
+        assertThat(Files.getPosixFilePermissions(other)).isEqualTo(mode);
     }
 
     @Test
