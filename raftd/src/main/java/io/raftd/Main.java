@@ -5,13 +5,19 @@ import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.Flags;
+import io.raftd.config.Flags.Verb;
 import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
 import io.raftd.files.Installation;
 import io.raftd.host.Detachment;
+import io.raftd.host.OutputPaths;
+import io.raftd.host.StopCommand;
+import io.raftd.logging.SystemdJournal;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
+import io.raftd.signals.Signals;
 import io.raftd.text.Advice;
+import io.raftd.text.TerminalText;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
@@ -19,6 +25,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The entry point of raftd. It parses the arguments, runs the node and sets the exit code. */
 public final class Main {
@@ -32,6 +39,8 @@ public final class Main {
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Installation.avoidSpawnHelper();
+        // The launcher has undone nohup, so a hang-up would end the process until Service runs.
+        Signals.handle("HUP", () -> {});
         Installation.openFiles();
         if (Detachment.isAwaited()) {
             Detachment.markStandardOutput();
@@ -53,27 +62,36 @@ public final class Main {
                 return ExitCode.STOPPED;
             }
             options = options(invocation);
+            if (invocation.verb() == Verb.STOP) {
+                StopCommand stop =
+                        new StopCommand(DaemonConfig.data(options), invocation.timeout());
+                System.out.println(TerminalText.escape(stop.run()));
+                return ExitCode.STOPPED;
+            }
             warnings = options.warnings();
             config = DaemonConfig.of(options);
             logFile = Diagnostics.logFile(config, invocation.detach());
-            if (invocation.check()) {
+            OutputPaths.check(options, invocation.config());
+            if (invocation.verb() == Verb.CHECK) {
                 warnings.forEach(Main::warn);
                 return new StartupCheck(config, System.out, System.err).run();
             }
             if (invocation.detach() != Detachment.isAwaited()) {
                 throw ExitException.usage(
-                        "--detach works only as an option of the launcher", "run bin/raftd");
+                        "start and --detach work only through the launcher",
+                        "run bin/raftd, with start as its first argument");
             }
         } catch (ExitException e) {
             warnings.forEach(Main::warn);
-            System.err.println(e.text());
+            System.err.print(SystemdJournal.STDERR.mark(Level.ERROR, e.text() + "\n"));
             return e.code();
         }
         Diagnostics diagnostics = new Diagnostics(config, logFile, invocation.detach());
         warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
         Supplier<SettingValues> reread =
                 () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
-        ExitCode code = serve(config, new Service(config, version, options, reread, diagnostics));
+        Service service = new Service(config, version, options, reread, diagnostics);
+        ExitCode code = serve(config, service, invocation.verb());
         diagnostics.flush();
         return code;
     }
@@ -86,10 +104,10 @@ public final class Main {
         return SettingValues.of(invocation.flags(), System.getenv(), invocation.config());
     }
 
-    private static ExitCode serve(DaemonConfig config, Service service)
+    private static ExitCode serve(DaemonConfig config, Service service, Verb verb)
             throws InterruptedException {
         try {
-            return service.run();
+            return service.run(verb == Verb.START);
         } catch (RuntimeException | Error e) {
             Logger log = LoggerFactory.getLogger(Main.class);
             ExitCode code = ExitCode.of(e);

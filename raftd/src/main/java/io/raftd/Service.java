@@ -11,12 +11,17 @@ import io.raftd.config.ExitException;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
 import io.raftd.disk.DiskThread;
+import io.raftd.files.FileProblem;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
+import io.raftd.host.RunState;
+import io.raftd.host.RunState.Phase;
+import io.raftd.host.StartCommand;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.logging.LogWriter;
+import io.raftd.logging.SystemdJournal;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.MetricsServer;
@@ -36,14 +41,15 @@ import io.raftd.storage.file.OwnerOnly;
 import io.raftd.storage.file.SlowFiles;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
-import io.raftd.transport.Listener;
 import io.raftd.transport.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -92,8 +98,12 @@ final class Service {
      */
     private volatile boolean reloadRequested;
 
-    /** The pid file, or null until the data directory is locked. */
-    private @Nullable MarkerFile pid;
+    private final Object noting = new Object();
+    private final MarkerFile pid;
+    private final MarkerFile ready;
+
+    /** The data directory, or null until it is locked. */
+    private volatile @Nullable DiskFiles directory;
 
     /**
      * Creates the service. {@code options} holds the settings at start-up. On SIGHUP, the service
@@ -112,28 +122,35 @@ final class Service {
         this.diagnostics = diagnostics;
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
         this.pages = new MonitoringPages(config.data(), DaemonThreads.named("raftd-http"));
+        this.pid = new MarkerFile(Setting.PID_FILE, config.markers().pidFile());
+        this.ready = new MarkerFile(Setting.READY_FILE, config.markers().readyFile());
         monitors.add(pages);
     }
 
-    /** Runs the node until it stops. Throws the error if the node cannot start or fails later. */
-    ExitCode run() throws InterruptedException {
-        Signals.handle("TERM", () -> stop(ExitCode.TERMINATED));
-        Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
-        Signals.handle("HUP", this::reload);
-        for (String signal : List.of("USR1", "USR2")) {
-            // logrotate sends these. A log file that was moved is reopened by any message.
-            Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
+    /**
+     * Runs the node until it stops. Throws the error if the node cannot start or fails later.
+     *
+     * @param unlessRunning whether it is enough that another process runs this node
+     */
+    ExitCode run(boolean unlessRunning) throws InterruptedException {
+        List<String> ignored = handleSignals();
+        DiskFiles disk = unlessRunning
+                ? new StartCommand(config).openUnlessRunning(this::openData)
+                : openData();
+        if (disk == null) {
+            return ExitCode.STOPPED;
         }
-        DiskFiles disk = openData();
+        directory = disk;
+        note(Phase.STARTING);
         diagnostics.openFile();
+        ignored.forEach(log::warn);
         DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
-        MarkerFile ready = new MarkerFile(config.markers().readyFile());
-        writePid(new MarkerFile(config.markers().pidFile()));
+        writePid();
         try {
             Sockets sockets = openSockets();
             startMonitors(disk);
-            start(read(files), sockets, ready);
+            start(read(files), sockets);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);
@@ -143,19 +160,57 @@ final class Service {
         }
     }
 
+    /** Installs the handlers. Returns a warning for each needed signal that stays ignored. */
+    private List<String> handleSignals() {
+        List<String> warnings = new ArrayList<>();
+        if (Signals.isIgnoring(Signals.handle("TERM", () -> stop(ExitCode.TERMINATED)))) {
+            warnings.add(Advice.join(
+                    "SIGTERM cannot stop this node, because its caller ignored the signal",
+                    "start it without that trap"));
+        }
+        if (Signals.isIgnoring(Signals.handle("HUP", this::reload))) {
+            warnings.add(Advice.join(
+                    "SIGHUP cannot reload this node, because its caller ignored the signal",
+                    "use raftd start without nohup"));
+        }
+        Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
+        for (String signal : List.of("USR1", "USR2")) {
+            // logrotate sends these. A log file that was moved is reopened by any message.
+            Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
+        }
+        return warnings;
+    }
+
+    /** Tells {@code raftd start} and {@code raftd stop} how far the node has come. */
+    private void note(Phase reached) {
+        try {
+            synchronized (noting) {
+                Phase phase = stopping.get() ? Phase.STOPPING : reached;
+                Objects.requireNonNull(directory)
+                        .note(RunState.of(phase, config).note());
+            }
+        } catch (IOException e) {
+            log.warn("cannot write to the lock of {}: {}", config.data(), FileProblem.reason(e));
+        }
+    }
+
     /**
      * Writes the pid file. Call this only after locking the data directory and installing the
      * signal handlers.
      */
-    private synchronized void writePid(MarkerFile file) {
-        pid = file;
-        file.write(Long.toString(ProcessHandle.current().pid()));
+    private synchronized void writePid() {
+        try {
+            ready.clear();
+            pid.write(Long.toString(ProcessHandle.current().pid()));
+        } catch (ExitException e) {
+            // If the whole command line was used twice, the address is the plainer cause.
+            PortProbe.requireFree(config);
+            throw e;
+        }
     }
 
     private synchronized void removePid() {
-        if (pid != null) {
-            pid.remove();
-        }
+        pid.remove();
     }
 
     /** Creates the data directory if necessary, locks it, and removes other users' access to it. */
@@ -213,7 +268,7 @@ final class Service {
                     pages,
                     DaemonThreads.named("raftd-http"));
         } catch (IOException e) {
-            throw notBound(Setting.METRICS_LISTEN, metrics, e);
+            throw PortProbe.notBound(Setting.METRICS_LISTEN, metrics, e);
         }
         log.info("serving /metrics, /livez and /readyz at http://{}", metrics);
     }
@@ -229,7 +284,7 @@ final class Service {
         return stored;
     }
 
-    private void start(StoredData found, Sockets sockets, MarkerFile ready)
+    private void start(StoredData found, Sockets sockets)
             throws InterruptedException, ExecutionException {
         EventLoop loop = sockets.loop();
         NodeSetup setup = AssemblySettings.setup(
@@ -244,7 +299,7 @@ final class Service {
                 .get();
         ChannelFuture bound = made.open().await();
         if (!bound.isSuccess()) {
-            throw notBound(Setting.LISTEN, config.listen(), bound.cause());
+            throw PortProbe.notBound(Setting.LISTEN, config.listen(), bound.cause());
         }
         daemon = made;
         if (reloadRequested) {
@@ -259,19 +314,10 @@ final class Service {
         NodeSampler sampler = new NodeSampler(loop, () -> made.sample(allFsyncs));
         pages.readWith(made::tryRead);
         monitors.forEach(monitor -> monitor.started(sampler));
-        System.out.println(line);
+        System.out.print(SystemdJournal.STDOUT.mark(Level.INFO, line + "\n"));
         ready.write(line);
         diagnostics.started();
-    }
-
-    private static ExitException notBound(Setting setting, Endpoint address, Throwable cause) {
-        boolean inUse = Listener.isAddressInUse(cause);
-        String node = inUse
-                ? PortProbe.node(new InetSocketAddress(address.host(), address.port()))
-                : null;
-        return new ExitException(
-                inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE,
-                PortProbe.explain(setting, address, cause, node));
+        note(Phase.READY);
     }
 
     private String readyLine(NodeStatus status) {
@@ -315,6 +361,7 @@ final class Service {
         }
         monitors.forEach(NodeMonitor::stopping);
         awaitStop(running, running.stop());
+        note(Phase.STOPPING);
     }
 
     private void awaitStop(Daemon running, CompletableFuture<Void> stopped) {

@@ -225,9 +225,7 @@ final class StartupCheck {
             metricsPort();
         } catch (IOException notBound) {
             String node = PortProbe.node(address);
-            if (config.id().equals(node)
-                    || config.tls() != null
-                            && config.tls().certificate().status().getName().equals(node)) {
+            if (PortProbe.isThisNode(config, node)) {
                 good("address " + config.listen() + " is in use by this node, which is running");
             } else {
                 bad(

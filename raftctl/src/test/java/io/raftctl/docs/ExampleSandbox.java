@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
  */
 final class ExampleSandbox implements AutoCloseable {
     private static final String PLAYGROUND_UP = "raftctl\\b.* playground( up)?(?= -|$)";
-    private static final Pattern STARTS_NODES = Pattern.compile("(?m)\\braftd -|" + PLAYGROUND_UP);
+    private static final Pattern STARTS_NODES =
+            Pattern.compile("(?m)\\braftd (-|start)|" + PLAYGROUND_UP);
 
     private final Path home;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.e2e.Launchers.Ended;
-import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.process.Host;
 import io.raftd.cluster.TestHost;
 import io.raftd.cluster.Volume;
@@ -13,89 +12,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code raftd --detach} and {@code --log-file} through the launcher. */
-class DetachIT {
-    private static final String JAVA_OPTS =
-            "-Xmx256m -XX:TieredStopAtLevel=1 -XX:-CreateCoredumpOnCrash";
-
-    private final Map<String, String> environment = new HashMap<>();
-    private final String address = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
-
-    private Path dir;
-    private Path log;
-
-    /** The command that runs a cluster of one node. */
-    private String node;
-
-    @BeforeEach
-    void prepare(@TempDir Path temporary) throws IOException {
-        dir = temporary.toRealPath();
-        log = dir.resolve("n1/raftd.log");
-        node = "raftd --id n1 --listen %1$s --bootstrap n1=%1$s --data n1 --pid-file %2$s/pid"
-                .formatted(address, dir);
-        environment.put("RAFTD_JAVA_OPTS", JAVA_OPTS);
-        environment.put("RAFTCTL_ENDPOINTS", address);
-        environment.put("TMPDIR", Files.createDirectory(dir.resolve("tmp")).toString());
-    }
-
-    @AfterEach
-    void killNodes() {
-        nodes().forEach(pid -> Host.LOCAL.signal("KILL", pid));
-        awaitNoProcess();
-        assertThat(dir.resolve("tmp")).isEmptyDirectory();
-    }
-
-    private List<Long> nodes() {
-        return Host.LOCAL.processesWith("--pid-file", dir + "/pid");
-    }
-
-    private void awaitNoProcess() {
-        await().atMost(SOON)
-                .until(() -> nodes().isEmpty()
-                        && Host.LOCAL
-                                .processesWith("raftd-output", log.toString())
-                                .isEmpty());
-    }
-
-    private Ended run(String script) {
-        return Launchers.script(dir, environment, script);
-    }
-
-    private Ended succeed(String script) {
-        Ended ended = run(script);
-        assertThat(ended.exit()).as(ended.err()).isZero();
-        return ended;
-    }
-
-    private void stop() {
-        succeed("kill $(cat pid)");
-        awaitNoProcess();
-    }
-
-    private void awaitLog(String text) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(log).content().contains(text));
-    }
-
-    private void assertFails(String command, int exit, String message) {
-        List<Long> before = nodes();
-        Ended ended = run(command + " --detach");
-        assertThat(ended.exit()).as(ended.err()).isEqualTo(exit);
-        assertThat(ended.err()).containsOnlyOnce(message);
-        assertThat(ended.out()).isEmpty();
-        assertThat(nodes()).isEqualTo(before);
+class DetachIT extends ScriptedNode {
+    private void assertFailsDetached(String command, int exit, String message) {
+        assertFails(command + " --detach", exit, message);
     }
 
     @Test
@@ -119,31 +46,34 @@ class DetachIT {
 
     @Test
     void failsAsTheNodeDoes() throws IOException {
-        assertFails(node + " --bogus", 2, "no option '--bogus'");
-        assertFails(node + " -d", 2, "next: --detach");
-        assertFails("echo detach=true | " + node + " --config -", 2, "on the command line");
-        assertFails("RAFTD_JAVA_OPTS=-Xbogus " + node, 1, "Unrecognized option: -Xbogus");
-        assertFails("RAFTD_JAVA_OPTS=-Xmx1k " + node, 1, "Too small maximum heap");
-        assertFails(node + " --log-file none/log", 2, "there is no directory " + dir + "/none");
-        assertFails(node + " --log-file n1/identity", 2, "could collide with the node's data");
-        assertFails(node + " --log-file tmp", 2, "Is a directory");
-        assertFails("ln -s none/log link; " + node + " --log-file link", 2, "No such file");
+        assertFailsDetached(node + " --bogus", 2, "no option '--bogus'");
+        assertFailsDetached(node + " -d", 2, "next: raftd start");
+        assertFailsDetached("echo detach=true | " + node + " --config -", 2, "on the command line");
+        assertFailsDetached("RAFTD_JAVA_OPTS=-Xbogus " + node, 1, "Unrecognized option: -Xbogus");
+        assertFailsDetached("RAFTD_JAVA_OPTS=-Xmx1k " + node, 1, "Too small maximum heap");
+        assertFailsDetached(
+                node + " --log-file none/log", 2, "there is no directory " + dir + "/none");
+        assertFailsDetached(
+                node + " --log-file n1/identity", 2, "could collide with the node's data");
+        assertFailsDetached(node + " --log-file tmp", 2, "Is a directory");
+        assertFailsDetached("ln -s none/log link; " + node + " --log-file link", 2, "No such file");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String busy = "127.0.0.1:" + taken.getLocalPort();
-            assertFails(node + " --metrics-listen " + busy, 67, "change --metrics-listen");
-            assertFails(
+            assertFailsDetached(node + " --metrics-listen " + busy, 67, "change --metrics-listen");
+            assertFailsDetached(
                     node.replace(address, busy).replace("--data n1", "--data other"),
                     67,
                     "change --listen");
         }
 
         succeed(node + " --detach && raftctl kv put key value --timeout 50s");
-        assertFails(node, 64, "stop it first");
+        assertFailsDetached(node, 64, "stop it first");
         assertThat(log).content().doesNotContain("stop it first");
         stop();
-        assertFails(node.replace("n1 --listen", "n9 --listen").replace("n1=", "n9="), 66, "not n9");
+        assertFailsDetached(
+                node.replace("n1 --listen", "n9 --listen").replace("n1=", "n9="), 66, "not n9");
         Files.writeString(dir.resolve("n1/identity"), "damaged");
-        assertFails(node, 65, "ERROR");
+        assertFailsDetached(node, 65, "ERROR");
     }
 
     @Test

@@ -13,11 +13,12 @@ final class RaftdPage {
         CommandSpec root = DaemonFacts.command();
         Roff page = new Roff("raftd", 8, CommandPage.summary(root));
         page.section("SYNOPSIS")
-                .synopsis("raftd --id NAME --listen HOST:PORT --data DIR "
+                .synopsis("raftd [start] --id NAME --listen HOST:PORT --data DIR "
                         + "--bootstrap ID=HOST:PORT,... [OPTIONS]")
-                .synopsis("raftd --id NAME --listen HOST:PORT --data DIR "
+                .synopsis("raftd [start] --id NAME --listen HOST:PORT --data DIR "
                         + "--join HOST:PORT,... [OPTIONS]")
-                .synopsis("raftd --config FILE.toml [OPTIONS]")
+                .synopsis("raftd [start] --config FILE.toml [OPTIONS]")
+                .synopsis("raftd stop --data DIR [--timeout DURATION]")
                 .synopsis("raftd check --config FILE.toml [OPTIONS]");
         description(page);
         page.section("OPTIONS")
@@ -52,6 +53,12 @@ final class RaftdPage {
                         + " you run `raftctl member add` or `raftctl member replace`. Once"
                         + " a data directory belongs to a cluster, neither `--bootstrap`"
                         + " nor `--join` can move the directory to another cluster.")
+                .paragraph(
+                        "Without a verb, the node runs in the foreground. `raftd start` runs it in"
+                                + " the background, and succeeds if it already runs with the same id and"
+                                + " address. `raftd stop` sends SIGTERM to the node that holds the data"
+                                + " directory, and waits for its end, by default for 60 seconds. It"
+                                + " succeeds if no node runs, and exits with status 64 if the node stays.")
                 .paragraph("`raftd check` tests whether a node could start with the given "
                         + "options. It checks the configuration, the directory, the port, the"
                         + " clock and the disk. If it finds a problem, it exits with the same"
@@ -77,13 +84,14 @@ final class RaftdPage {
                                 + " standard error still gets the warnings of the start and the"
                                 + " error that ends the node. If the disk is full,"
                                 + " messages are dropped and counted.")
-                .paragraph("With `--detach`, the command returns when the node is ready."
+                .paragraph("`raftd start` returns when the node is ready."
                         + " If it is interrupted before, it stops the node."
                         + " What Java prints later, as in a crash, goes to the log file"
                         + " too, through a shell that ends with the node.")
                 .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
                         + " has locked the data directory. You can therefore stop a node that"
-                        + " is still starting.");
+                        + " is still starting. It refuses the file of another running node. A device such as /dev/null"
+                        + " is written to, and stays.");
         page.section("SIGNALS")
                 .item(
                         Roff.bold("SIGTERM") + ", " + Roff.bold("SIGINT"),
@@ -159,7 +167,7 @@ final class RaftdPage {
                         Roff.italic("DIR/identity"),
                         "The cluster id, the node id and the disk id. The disk id tells"
                                 + " data directories apart if they have the same node id.")
-                .item(Roff.italic("DIR/raftd.log"), "The messages of a node with `--detach`.")
+                .item(Roff.italic("DIR/raftd.log"), "The messages of a node in the background.")
                 .item(Roff.italic("DIR/hardstate"), "Two copies of the current term and vote.")
                 .item(
                         Roff.italic("DIR/commit"),

@@ -152,7 +152,7 @@ public record DaemonConfig(
                         advertise,
                         options.has(Setting.ADVERTISE),
                         metrics(options, listen)),
-                options.get(Setting.DATA, FileNames::data),
+                data(options),
                 seeds,
                 new Timing(
                         electionTimeout,
@@ -191,10 +191,8 @@ public record DaemonConfig(
                 new Logging(
                         level(options),
                         options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values())),
-                        options.find(Setting.LOG_FILE, DaemonConfig::path)),
-                new Markers(
-                        options.find(Setting.PID_FILE, DaemonConfig::path),
-                        options.find(Setting.READY_FILE, DaemonConfig::path)),
+                        path(options, Setting.LOG_FILE)),
+                new Markers(path(options, Setting.PID_FILE), path(options, Setting.READY_FILE)),
                 housekeeping(options, seeds),
                 faultInjection(options, listen),
                 options.isOn(Setting.ETCD),
@@ -255,6 +253,11 @@ public record DaemonConfig(
                         data + " is empty",
                         "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
                 : null;
+    }
+
+    /** Parses the value of {@code --data}. */
+    public static Path data(SettingValues options) {
+        return options.get(Setting.DATA, FileNames::data);
     }
 
     /** Parses the value of {@code --log-level}. */
@@ -332,9 +335,9 @@ public record DaemonConfig(
     }
 
     private static Housekeeping.Options housekeeping(SettingValues options, Seeds seeds) {
-        Path file = options.find(Setting.ENDPOINTS_FILE, DaemonConfig::path);
+        Path file = path(options, Setting.ENDPOINTS_FILE);
         return new Housekeeping.Options(
-                options.get(Setting.DATA, FileNames::data),
+                data(options),
                 options.backupInterval(),
                 file == null
                         ? null
@@ -445,8 +448,9 @@ public record DaemonConfig(
         return options.get(setting, text -> setting.within(text, Quantities::bytes));
     }
 
-    private static Path path(String text) {
-        return FileNames.parse(text).toAbsolutePath();
+    /** Parses an optional setting that names a file. */
+    public static @Nullable Path path(SettingValues options, Setting setting) {
+        return options.find(setting, text -> FileNames.parse(text).toAbsolutePath());
     }
 
     private static <T> List<T> orEmpty(@Nullable List<T> list) {

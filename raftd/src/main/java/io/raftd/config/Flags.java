@@ -2,10 +2,14 @@ package io.raftd.config;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Spelling;
+import io.raftd.units.Quantities;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -17,23 +21,43 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Parses the command line of raftd. There is one flag for each {@link Setting}, and one subcommand,
- * {@code check}.
+ * Parses the command line of raftd. There is one flag for each {@link Setting}. Each verb accepts
+ * all of them, so that one line of options can start, check and stop a node.
  */
 public final class Flags {
-    private static final String CHECK = "check";
     private static final String CONFIG = "--config";
     static final String DETACH = "--detach";
+    private static final String TIMEOUT = "--timeout";
+    private static final String DEFAULT_TIMEOUT = "60s";
     private static final String[] EXAMPLES = {
         "",
         "Examples:",
-        "  raftd --id n1 --listen 127.0.0.1:7001 --data /var/lib/raftd \\",
+        "  raftd start --id n1 --listen 127.0.0.1:7001 --data n1 \\",
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
-        "  raftd --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
+        "  raftd start --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
+        "  raftd stop --data n4",
         "  raftd --config /etc/raftd.toml",
-        "  raftd --config /etc/raftd.toml --detach --pid-file raftd.pid",
         "  raftd check --config /etc/raftd.toml"
     };
+
+    /** What to do with the node. */
+    public enum Verb {
+        /** The command line has no verb. */
+        RUN("Run one node of a Raft cluster."),
+        START("Start the node in the background, unless it already runs."),
+        STOP("Stop the node of a data directory, and wait until it is gone."),
+        CHECK("Check the configuration, directory, port, clock and disk.");
+
+        private final String description;
+
+        Verb(String description) {
+            this.description = description;
+        }
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private final CommandLine line;
 
@@ -41,24 +65,27 @@ public final class Flags {
      * A parsed command line.
      *
      * @param text the help or version text to print instead of running the node, or null
+     * @param timeout how long {@code stop} waits
      */
     public record Invocation(
             @Nullable String text,
-            boolean check,
+            Verb verb,
             boolean detach,
             Map<Setting, String> flags,
-            @Nullable Path config) {}
+            @Nullable Path config,
+            Duration timeout) {}
 
     public Flags(String version) {
-        CommandSpec check =
-                spec(version, "Check the configuration, directory, port, clock and disk.");
-        CommandSpec raftd = spec(version, "Run one node of a Raft cluster.")
-                .name("raftd")
-                .addSubcommand(CHECK, check);
-        line = new CommandLine(raftd).setExpandAtFiles(false);
+        CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
+        for (Verb verb : List.of(Verb.START, Verb.STOP, Verb.CHECK)) {
+            raftd.addSubcommand(verb.word(), spec(version, verb));
+        }
+        line = new CommandLine(raftd)
+                .setExpandAtFiles(false)
+                .setAllowSubcommandsAsOptionParameters(true);
     }
 
-    private static CommandSpec spec(String version, String description) {
+    private static CommandSpec spec(String version, Verb verb) {
         CommandSpec spec = CommandSpec.create()
                 .version("raftd " + version)
                 .addOption(OptionSpec.builder("-h", "--help")
@@ -82,16 +109,26 @@ public final class Flags {
                                 + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build())
                 .addOption(OptionSpec.builder(DETACH)
+                        .hidden(verb != Verb.RUN)
                         .arity("0")
                         .type(boolean.class)
-                        .description("Run the node in the background. Return when it is ready, or"
-                                + " fail with its message and exit code.")
+                        .description("Like `raftd start`, but fail if the node already runs.")
                         .build());
         for (Setting setting : Setting.values()) {
-            spec.addOption(option(setting));
+            spec.addOption(option(setting)
+                    .hidden(verb == Verb.STOP && setting != Setting.DATA)
+                    .build());
+        }
+        if (verb == Verb.STOP) {
+            spec.addOption(OptionSpec.builder(TIMEOUT)
+                    .paramLabel("DURATION")
+                    .type(String.class)
+                    .description(
+                            "Fail if the node has not ended by then. Default: " + DEFAULT_TIMEOUT)
+                    .build());
         }
         spec.usageMessage()
-                .description(description)
+                .description(verb.description)
                 .abbreviateSynopsis(true)
                 .sortOptions(false)
                 .longOptionsMaxWidth(28)
@@ -101,7 +138,7 @@ public final class Flags {
         return spec;
     }
 
-    private static OptionSpec option(Setting setting) {
+    private static OptionSpec.Builder option(Setting setting) {
         String fallback = setting.fallback() == null ? "" : " Default: " + setting.fallback();
         OptionSpec.Builder option =
                 OptionSpec.builder(setting.flag()).description(setting.description() + fallback);
@@ -109,8 +146,7 @@ public final class Flags {
                 ? option.type(boolean.class)
                         .arity(setting.fallback() == null ? "0" : "0..1")
                         .paramLabel("BOOLEAN")
-                        .build()
-                : option.type(String.class).paramLabel(setting.parameter()).build();
+                : option.type(String.class).paramLabel(setting.parameter());
     }
 
     CommandSpec spec() {
@@ -125,8 +161,10 @@ public final class Flags {
         } catch (ParameterException e) {
             throw explain(e);
         }
-        boolean check = parsed.hasSubcommand();
-        ParseResult own = check ? parsed.subcommand() : parsed;
+        ParseResult own = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+        Verb verb = parsed.hasSubcommand()
+                ? Verb.valueOf(own.commandSpec().name().toUpperCase(Locale.ROOT))
+                : Verb.RUN;
         CommandLine command = own.commandSpec().commandLine();
         Map<Setting, String> flags = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
@@ -144,15 +182,14 @@ public final class Flags {
         }
         return new Invocation(
                 text,
-                check,
-                value(parsed, DETACH) != null,
+                verb,
+                verb == Verb.START || value(parsed, DETACH) != null,
                 flags,
-                config == null ? null : file(config));
+                config == null ? null : file(config),
+                timeout(Objects.requireNonNullElse(value(parsed, TIMEOUT), DEFAULT_TIMEOUT)));
     }
 
-    /**
-     * Returns the value of a flag. The flag may come before or after the subcommand {@code check}.
-     */
+    /** Returns the value of a flag. The flag may come before or after the verb. */
     private static @Nullable String value(ParseResult parsed, String flag) {
         String after = parsed.hasSubcommand() ? value(parsed.subcommand(), flag) : null;
         if (!parsed.hasMatchedOption(flag)) {
@@ -195,18 +232,34 @@ public final class Flags {
             return ExitException.usage(problem, CONFIG + " " + word);
         }
         if (List.of("-d", "--daemon", "--daemonize", "--background").contains(word)) {
-            return ExitException.usage(problem, DETACH);
+            return ExitException.usage(problem, "raftd start, with the same options");
+        }
+        if (word.equals("restart")) {
+            return ExitException.usage(
+                    problem,
+                    "raftd stop, and then raftd start",
+                    "for all nodes in turn: raftctl restart");
         }
         Setting setting = Setting.similarTo(word);
         String similar = setting != null
                 ? setting.flag()
-                : Spelling.closest(word, List.of(CHECK, CONFIG, DETACH, "--help", "--version"));
+                : Spelling.closest(
+                        word,
+                        List.of("start", "stop", "check", CONFIG, DETACH, "--help", "--version"));
         if (similar != null && !similar.equals(word)) {
             return ExitException.usage(problem, similar);
         }
         return ExitException.usage(
                 problem,
                 isOption ? "raftd --help" : "raftd --help, or raftctl --help to manage a cluster");
+    }
+
+    private static Duration timeout(String text) {
+        try {
+            return Quantities.duration(text);
+        } catch (InvalidInputException e) {
+            throw ExitException.usage(e.at(TIMEOUT));
+        }
     }
 
     private static Path file(String name) {

@@ -210,7 +210,7 @@ public enum Setting {
             "FILE",
             null,
             "Append the messages to this file instead of stderr. At 8MiB it replaces FILE.old,"
-                    + " and a new file begins. With --detach, the default is raftd.log in the"
+                    + " and a new file begins. In the background, the default is raftd.log in the"
                     + " data directory."),
     ENDPOINTS_FILE(
             "FILE",

@@ -15,8 +15,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 
 /**
- * The node's side of {@code --detach}. The launcher has started this process in the background, and
- * reads its output until it is ready. common/bin/detach.sh describes the marked lines.
+ * The node's side of {@code start} and {@code --detach}. The launcher has started this process in
+ * the background, and reads its output until it is ready. common/bin/detach.sh describes the marked
+ * lines.
  */
 public final class Detachment {
     private static final OutputStream LAUNCHER = new FileOutputStream(FileDescriptor.out);
@@ -48,7 +49,8 @@ public final class Detachment {
         } catch (IOException e) {
             throw new ExitException(
                     ExitCode.FAILED,
-                    "raftd --detach ended before the node was ready: " + FileProblem.reason(e),
+                    "the starting command ended before the node was ready: "
+                            + FileProblem.reason(e),
                     "run it again");
         }
     }

@@ -1,47 +1,106 @@
 package io.raftd.host;
 
 import io.raftd.config.ExitException;
+import io.raftd.config.Setting;
 import io.raftd.files.AtomicFile;
+import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A file that exists only while the node runs, such as a pid file. It is written atomically. */
+/**
+ * A file of one line that exists only while the node runs, such as a pid file. The node locks it,
+ * so that another one can tell it from a file that a crash has left. A stream only gets the line.
+ */
 public final class MarkerFile {
-    private static final String NEXT =
-            "put --pid-file and --ready-file in an existing directory that raftd can write to";
+    private static final int MAX_BYTES = 1024;
 
+    private final Setting setting;
     private final @Nullable Path path;
+    private @Nullable FileChannel locked;
 
-    /**
-     * Removes any file left by an earlier process. If {@code path} is null, all methods do nothing.
-     */
-    public MarkerFile(@Nullable Path path) {
+    /** If {@code path} is null, all methods do nothing. */
+    public MarkerFile(Setting setting, @Nullable Path path) {
+        this.setting = setting;
         this.path = path;
-        remove();
     }
 
-    public void write(String text) {
+    /** Removes what an earlier process has left. Throws ExitException for any other file. */
+    public void clear() {
+        try {
+            String obstacle = removeIfLeftOver();
+            if (obstacle != null) {
+                throw ExitException.usage(
+                        setting.flag() + " " + path + " " + obstacle,
+                        "give " + setting.flag() + " a file of this node's own");
+            }
+        } catch (IOException e) {
+            throw failed("replace", e);
+        }
+    }
+
+    public void write(String line) {
         if (path == null) {
             return;
         }
+        clear();
         try {
-            AtomicFile.replace(path, text + "\n", null, false);
+            AtomicFile.replace(path, line + "\n", null, false);
+            if (FileKind.of(path) == FileKind.REGULAR) {
+                FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
+                locked = channel;
+                // Another start may be testing the lock.
+                Polling polling = new Polling(Duration.ofSeconds(1));
+                while (channel.tryLock() == null) {
+                    if (!polling.pause()) {
+                        throw new IOException("another process has locked it");
+                    }
+                }
+            }
         } catch (IOException e) {
-            throw ExitException.usage("cannot write " + path + ": " + FileProblem.reason(e), NEXT);
+            throw failed("write", e);
         }
     }
 
+    /** Removes the written file, unless somebody else's has taken its place. */
     public void remove() {
-        if (path == null) {
-            return;
-        }
         try {
-            Files.deleteIfExists(path);
+            if (locked != null) {
+                locked.close();
+                locked = null;
+                removeIfLeftOver();
+            }
         } catch (IOException e) {
-            throw ExitException.usage("cannot remove " + path + ": " + FileProblem.reason(e), NEXT);
+            throw failed("remove", e);
         }
+    }
+
+    /** Returns why the file must stay, or null. A link to it always stays. */
+    private @Nullable String removeIfLeftOver() throws IOException {
+        if (path == null || FileKind.of(path) != FileKind.REGULAR) {
+            return null;
+        }
+        if (FileLocks.isLocked(path)) {
+            return "belongs to " + FileLocks.owner(path).map(String::valueOf).orElse("a process")
+                    + ", which still runs";
+        }
+        if (Files.size(path) > MAX_BYTES
+                || Files.readAllLines(path, StandardCharsets.ISO_8859_1).size() > 1) {
+            return "holds something else, which would be lost";
+        }
+        Files.deleteIfExists(path.toRealPath());
+        return null;
+    }
+
+    private ExitException failed(String action, IOException e) {
+        return ExitException.usage(
+                "cannot " + action + " " + path + ": " + FileProblem.reason(e),
+                "put " + setting.flag() + " in an existing directory that raftd can write to");
     }
 }

@@ -1,5 +1,8 @@
 package io.raftd.host;
 
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitCode;
+import io.raftd.config.ExitException;
 import io.raftd.config.Setting;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
@@ -16,6 +19,7 @@ import io.raftd.transport.Listener;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
@@ -37,6 +41,36 @@ public final class PortProbe {
         } catch (IOException notRaftd) {
             return null;
         }
+    }
+
+    /** Returns whether the configured node answers at its address. */
+    static boolean isThisNode(DaemonConfig config) {
+        return isThisNode(config, node(config.bindAddress()));
+    }
+
+    /** Returns whether a result of {@link #node} names the configured node. */
+    public static boolean isThisNode(DaemonConfig config, @Nullable String node) {
+        return config.id().equals(node)
+                || config.tls() != null
+                        && config.tls().certificate().status().getName().equals(node);
+    }
+
+    /** Throws ExitException if the node's address cannot be bound. */
+    public static void requireFree(DaemonConfig config) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(config.bindAddress());
+        } catch (IOException e) {
+            throw notBound(Setting.LISTEN, config.listen(), e);
+        }
+    }
+
+    /** Returns the error that ends a start which could not bind an address. */
+    public static ExitException notBound(Setting setting, Endpoint address, Throwable cause) {
+        boolean inUse = Listener.isAddressInUse(cause);
+        String node = inUse ? node(new InetSocketAddress(address.host(), address.port())) : null;
+        return new ExitException(
+                inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE,
+                explain(setting, address, cause, node));
     }
 
     /**

@@ -82,7 +82,7 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         OutputStream to = out;
         boolean echo = Thread.currentThread().equals(echoed)
                 && event.getLevel().isGreaterOrEqual(ch.qos.logback.classic.Level.WARN);
-        if (!queue.offer(() -> write(format.line(event), to, echo))) {
+        if (!queue.offer(() -> write(event, to, echo))) {
             dropped.incrementAndGet();
         }
     }
@@ -101,7 +101,7 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
             while (true) {
                 queue.take().run();
                 long lost = dropped.get();
-                if (lost > 0 && write(format.line(dropped(lost)), out)) {
+                if (lost > 0 && write(dropped(lost), out)) {
                     dropped.addAndGet(-lost);
                 }
             }
@@ -123,20 +123,24 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
                 null);
     }
 
-    private void write(String line, OutputStream to, boolean echo) {
+    private void write(ILoggingEvent event, OutputStream to, boolean echo) {
         if (echo) {
-            write(line, stderr);
+            write(event, stderr);
         }
-        if (!write(line, to)) {
+        if (!write(event, to)) {
             dropped.incrementAndGet();
         }
     }
 
     /** Returns whether the line was written. */
-    private static boolean write(String line, OutputStream out) {
+    private boolean write(ILoggingEvent event, OutputStream to) {
+        String line = format.line(event);
+        if (to == stderr) {
+            line = SystemdJournal.STDERR.mark(Level.valueOf(event.getLevel().toString()), line);
+        }
         try {
-            out.write(line.getBytes(UTF_8));
-            out.flush();
+            to.write(line.getBytes(UTF_8));
+            to.flush();
             return true;
         } catch (IOException e) {
             return false;

@@ -59,6 +59,11 @@ public final class DirectoryLayout {
                 : 0;
     }
 
+    /** Returns whether a node keeps its state under this name. */
+    public static boolean isData(String name) {
+        return OWN.contains(name) || name.equals(BALLAST);
+    }
+
     static boolean isOwn(String name) {
         return OWN.contains(name) || name.endsWith(TEMP_SUFFIX);
     }

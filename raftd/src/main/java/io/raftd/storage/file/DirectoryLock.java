@@ -1,6 +1,6 @@
 package io.raftd.storage.file;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -16,13 +16,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Locks a data directory against other processes.
  *
  * <p>People who see a lock error tend to delete the file named {@code lock}, and a lock on a
  * deleted file protects nothing. This class therefore locks a second, hidden file as well. Both
- * files contain the id of the process that holds the exclusive lock.
+ * files contain the id of the process that holds the exclusive lock. The hidden one may have a note
+ * of that process in a second line.
  */
 public final class DirectoryLock implements Closeable {
     public static final String FILE = "lock";
@@ -33,9 +36,41 @@ public final class DirectoryLock implements Closeable {
      */
     static final String HIDDEN = ".raftd";
 
+    private static final int MAX_BYTES = 1024;
+    private static final Pattern CONTENT = Pattern.compile("(\\d{1,9})\n?(.*)");
+
     private final List<FileChannel> held = new ArrayList<>();
 
+    /** What a lock file holds. The id is -1 if there is none. */
+    public record Content(long pid, String note) {}
+
     private DirectoryLock() {}
+
+    /** Returns the lock files, beginning with the one that has the note. */
+    public static List<Path> files(Path root) {
+        return List.of(root.resolve(HIDDEN), root.resolve(FILE));
+    }
+
+    /** Reads a lock file. This would release a lock of this process. */
+    public static Content read(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, READ)) {
+            return read(channel);
+        }
+    }
+
+    private static Content read(FileChannel channel) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
+        channel.read(bytes, 0);
+        Matcher lines = CONTENT.matcher(UTF_8.decode(bytes.flip()));
+        return lines.lookingAt()
+                ? new Content(Long.parseLong(lines.group(1)), lines.group(2))
+                : new Content(-1, "");
+    }
+
+    /** Replaces the note of an exclusive lock. */
+    void note(String line) throws IOException {
+        held.get(1).write(UTF_8.encode(ProcessHandle.current().pid() + "\n" + line + "\n"), 0);
+    }
 
     /** Locks the directory exclusively. Throws StorageFailure if another process has locked it. */
     public static DirectoryLock exclusive(Path root) throws IOException {
@@ -48,8 +83,7 @@ public final class DirectoryLock implements Closeable {
             }
             for (FileChannel channel : lock.held) {
                 channel.truncate(0);
-                channel.write(
-                        US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0);
+                channel.write(UTF_8.encode(Long.toString(ProcessHandle.current().pid())), 0);
             }
             return lock;
         } catch (IOException | RuntimeException e) {
@@ -80,11 +114,11 @@ public final class DirectoryLock implements Closeable {
     private void hold(Path root, FileChannel channel, boolean shared) throws IOException {
         held.add(channel);
         if (channel.tryLock(0, Long.MAX_VALUE, shared) == null) {
-            ByteBuffer pid = ByteBuffer.allocate(20);
-            channel.read(pid, 0);
+            // A reader leaves the id of the last node in the file.
+            boolean isRead = !shared && channel.tryLock(0, Long.MAX_VALUE, true) != null;
+            long pid = read(channel).pid;
             throw inUse(
-                    root,
-                    "raftd (process " + new String(pid.array(), 0, pid.position(), US_ASCII) + ")");
+                    root, isRead || pid < 0 ? "another process" : "raftd (process " + pid + ")");
         }
     }
 

@@ -63,6 +63,7 @@ public final class DiskFiles implements DataFiles {
     private final boolean unlocked;
 
     private final @Nullable DirectoryLock lock;
+    private volatile boolean noted;
     private final LongConsumer fsynced;
     private AtomicLong bytesRead = new AtomicLong();
     private LongConsumer onRead = bytes -> {};
@@ -151,13 +152,24 @@ public final class DiskFiles implements DataFiles {
         }
     }
 
+    /**
+     * Leaves a line for the processes that find the directory locked. The lock then lasts until
+     * this process ends, so that a successor finds its other files and its ports free too. Any
+     * thread may call this.
+     */
+    public void note(String line) throws IOException {
+        noted = true;
+        Objects.requireNonNull(lock).note(line);
+    }
+
     /** Creates a directory and its missing parents durably. */
     private static void createDirectories(Path directory, FileAttribute<?>... permissions)
             throws IOException {
         Path parent = directory.getParent();
         if (!java.nio.file.Files.isDirectory(directory) && parent != null) {
             createDirectories(parent);
-            java.nio.file.Files.createDirectory(directory, permissions);
+            // Unlike createDirectory, this lets another process be faster.
+            java.nio.file.Files.createDirectories(directory, permissions);
             try (FileChannel channel = FileChannel.open(parent, READ)) {
                 channel.force(true);
             }
@@ -366,7 +378,7 @@ public final class DiskFiles implements DataFiles {
         for (String file : List.copyOf(open.keySet())) {
             release(file);
         }
-        if (lock != null) {
+        if (lock != null && !noted) {
             lock.close();
         }
         if (!unlocked) {

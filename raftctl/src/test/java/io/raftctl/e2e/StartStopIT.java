@@ -1,0 +1,160 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.playground.LoopbackPorts;
+import io.raftd.cluster.TestHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code raftd start} and {@code raftd stop}, and the files that scripts give a node. */
+class StartStopIT extends ScriptedNode {
+    private static final String STOP = "raftd stop --data n1";
+
+    private String start;
+
+    @BeforeEach
+    void nameTheCommand() {
+        start = node.replaceFirst("raftd", "raftd start");
+    }
+
+    private String elsewhere(String command) {
+        return command.replace(address, "127.0.0.1:" + LoopbackPorts.free(1).get(0));
+    }
+
+    @Test
+    @Tag("smoke")
+    void bothCanBeRepeated() {
+        assertThat(succeed(STOP).out()).contains("no node runs", "does not exist");
+        String both = succeed(start + " & " + start + " && wait $!").out();
+        List<Long> pids = nodes();
+        assertThat(pids).hasSize(1);
+        assertThat(both)
+                .containsOnlyOnce("raftd ready")
+                .contains("n1 already runs as process " + pids.get(0));
+
+        assertThat(succeed("echo 'data = \"n1\"' | RAFTD_JAVA_OPTS=-Xbogus raftd stop --config -")
+                        .out())
+                .startsWith("stopped process " + pids.get(0));
+        assertThat(nodes()).isEmpty();
+        assertThat(succeed(node + " stop").out()).isEqualTo("no node runs on " + dir + "/n1\n");
+    }
+
+    @Test
+    void startReplacesANodeThatIsEnding() {
+        succeed(start);
+        for (String signal : List.of("KILL", "TERM")) {
+            assertThat(succeed("kill -s " + signal + " $(cat pid); " + start).out())
+                    .startsWith("raftd ready");
+        }
+    }
+
+    @Test
+    void anotherIdOrAddressIsAnError() {
+        succeed(start);
+        assertFails(elsewhere(start), 64, "as n1 at " + address + ", not as n1 at");
+        assertFails(start.replace("--id n1", "--id n2").replace("n1=", "n2="), 64, "not as n2 at");
+    }
+
+    @Test
+    void storedProcessIdsAreNeverSignalled() {
+        succeed(start);
+        String forge = "echo $$ | tee pid n1/lock >n1/.raftd; ";
+        // Without its note, the node looks like one of an earlier release.
+        assertThat(succeed(forge + start).out())
+                .contains("already runs as process " + nodes().get(0));
+        assertThat(succeed(forge + STOP).out()).startsWith("stopped");
+        assertThat(nodes()).isEmpty();
+        assertThat(succeed(forge + STOP).out()).startsWith("no node runs");
+    }
+
+    @Test
+    void nodeThatCannotBeStoppedIsAFailure() {
+        succeed(start + " && kill -STOP $(cat pid)");
+        assertFails(STOP, 64, "is frozen");
+        assertFails(start, 64, "is frozen");
+        succeed("kill -CONT $(cat pid); raftctl kv put key value --timeout 50s");
+        succeed("printf '%s\\nSTOPPING n1\\n' $(cat pid) >n1/.raftd");
+        assertFails(STOP + " --timeout 200ms", 64, "still holds");
+        assertFails("rm n1/lock n1/.raftd; " + STOP, 64, "were deleted");
+    }
+
+    @Test
+    void stopNamesAMissingRight() throws IOException {
+        TestHost.needsMounts();
+        succeed(start);
+        String reader =
+                "setpriv --reuid 65534 --inh-caps +dac_override --ambient-caps +dac_override"
+                        + " --securebits +no_setuid_fixup ";
+        assertFails(reader + STOP, 64, "no permission to signal process " + nodes().get(0));
+        assertFails("unshare --pid --fork --mount-proc " + STOP, 64, "cannot be seen from here");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash", "busybox sh"})
+    void nodeKeepsNeitherLocksNorIgnoredSignalsOfItsCaller(String shell) throws IOException {
+        TestHost.needs("sh", "-c", shell + " -c true");
+        Files.writeString(
+                dir.resolve("job"),
+                "exec 200>high; flock 200; trap '' TERM; nohup flock low "
+                        + start.replaceFirst("raftd", shell + " \"\\$(command -v raftd)\"")
+                        + " --config <(echo 'log-level = \"info\"')");
+
+        succeed("bash job && flock -n low true && flock -n high true && kill -HUP $(cat pid)");
+
+        awaitLog("log level reloaded");
+        succeed(STOP);
+    }
+
+    @Test
+    void filesOfARunningNodeStay() {
+        succeed(start + " --ready-file ready");
+        String other = start.replace("--data n1", "--data other");
+        assertFails(other + " --ready-file ready", 67, "is in use by");
+        assertFails(elsewhere(other), 2, "belongs to process " + nodes().get(0));
+        assertThat(dir.resolve("pid")).hasContent(nodes().get(0).toString());
+        assertThat(dir.resolve("ready")).exists();
+    }
+
+    @Test
+    void filesWithAnotherUseAreRefused() {
+        succeed("mkfifo pipe; printf '#\\n#\\n' >notes");
+        assertFails(start + " --ready-file notes", 2, "would be lost");
+        assertFails(
+                start + " --config notes --endpoints-file notes", 2, "also the file of --config");
+        assertFails(start + " --ready-file n1/lock", 2, "collide with the node's data");
+        assertFails(start + " --ready-file pipe", 2, "is a named pipe");
+        assertFails(start + " --ready-file tmp", 2, "is not a regular file");
+        assertThat(dir.resolve("notes")).hasContent("#\n#");
+    }
+
+    @Test
+    void devicesAndLinksAreWrittenToAndStay() throws IOException {
+        TestHost.needsMounts();
+        succeed("mknod null c 1 3; ln -s real pid; echo earlier >out");
+        succeed(start + " --endpoints-file null --ready-file /dev/fd/5 5>>out");
+        assertThat(dir.resolve("real")).hasContent(nodes().get(0).toString());
+
+        succeed("raftctl wait healthy && " + STOP
+                + " && [ -c null ] && [ -L pid ] && [ ! -e real ]");
+        assertThat(dir.resolve("out")).content().startsWith("earlier\nraftd ready");
+    }
+
+    @Test
+    void journalGetsThePriorityOfEachLine() {
+        String journal = "export JOURNAL_STREAM=$(stat -Lc %d:%i /proc/$$/fd/2); ";
+        for (String failing :
+                List.of("raftd --bogus", node.replace("--bootstrap n1=" + address, ""))) {
+            Ended ended = run(journal + failing);
+            assertThat(ended.err().lines()).hasSize(2).allMatch(line -> line.startsWith("<3>"));
+        }
+        assertThat(run(journal + "raftd --bogus 2>&1").out()).startsWith("raftd: ");
+    }
+}

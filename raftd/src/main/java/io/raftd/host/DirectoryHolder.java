@@ -1,0 +1,55 @@
+package io.raftd.host;
+
+import io.raftd.config.ExitCode;
+import io.raftd.config.ExitException;
+import io.raftd.storage.file.DirectoryLock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other process that has locked a data directory. The kernel names it, because a stored process
+ * id may be stale, or be one of a container.
+ *
+ * @param process null if it is hidden from this process
+ * @param state null if it has noted none
+ */
+record DirectoryHolder(
+        @Nullable LocalProcess process, @Nullable RunState state) {
+    /** Returns the holder, or null if the directory is free or absent. */
+    static @Nullable DirectoryHolder of(Path data) throws IOException {
+        for (Path file : DirectoryLock.files(data)) {
+            Optional<LocalProcess> owner = FileLocks.owner(file);
+            if (owner.isEmpty() && !FileLocks.isLocked(file)) {
+                continue;
+            }
+            DirectoryLock.Content content = DirectoryLock.read(file);
+            if (owner.isEmpty()) {
+                // The lock may be newer than the first look.
+                owner = FileLocks.areListed()
+                        ? FileLocks.owner(file)
+                        : ProcessHandle.of(content.pid()).map(LocalProcess::new);
+            }
+            boolean isOwnNote = owner.isPresent() && owner.get().ownPid() == content.pid();
+            return new DirectoryHolder(
+                    owner.orElse(null), isOwnNote ? RunState.parse(content.note()) : null);
+        }
+        return null;
+    }
+
+    boolean is(RunState.Phase phase) {
+        return state != null && state.phase() == phase;
+    }
+
+    /** Throws ExitException if the holder is frozen, because waiting for it would never end. */
+    void requireAwake(Path data) {
+        if (process != null && process.isFrozen()) {
+            throw new ExitException(
+                    ExitCode.IN_USE,
+                    process + " holds " + data + ", but is frozen by a signal",
+                    "to let it go on: kill -CONT " + process.pid(),
+                    "to end it: kill -KILL " + process.pid());
+        }
+    }
+}

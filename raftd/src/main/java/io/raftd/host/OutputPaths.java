@@ -1,0 +1,68 @@
+package io.raftd.host;
+
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitException;
+import io.raftd.config.Setting;
+import io.raftd.config.SettingValues;
+import io.raftd.files.FileKind;
+import io.raftd.files.FileProblem;
+import io.raftd.storage.file.DirectoryLayout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that the files which a node is told to write destroy nothing. */
+public final class OutputPaths {
+    private static final List<Setting> SETTINGS =
+            List.of(Setting.LOG_FILE, Setting.PID_FILE, Setting.READY_FILE, Setting.ENDPOINTS_FILE);
+
+    private OutputPaths() {}
+
+    /** Throws ExitException for a path that has another use, or that cannot take text. */
+    public static void check(SettingValues options, @Nullable Path configFile) {
+        Map<Path, String> uses = new HashMap<>();
+        for (Setting setting : SETTINGS) {
+            Path path = DaemonConfig.path(options, setting);
+            if (path == null) {
+                continue;
+            }
+            String problem;
+            try {
+                if (configFile != null) {
+                    uses.put(real(configFile), "--config");
+                }
+                problem = switch (FileKind.of(path)) {
+                    case STREAM -> null;
+                    case PIPE -> setting == Setting.LOG_FILE ? null : "is a named pipe";
+                    case OTHER -> "is not a regular file";
+                    case ABSENT, REGULAR ->
+                        collision(setting, real(path), real(DaemonConfig.data(options)), uses);
+                };
+            } catch (IOException e) {
+                problem = "cannot be used: " + FileProblem.reason(e);
+            }
+            if (problem != null) {
+                throw ExitException.usage(
+                        setting.flag() + " " + path + " " + problem,
+                        "give " + setting.flag() + " a file of its own");
+            }
+        }
+    }
+
+    private static @Nullable String collision(
+            Setting setting, Path file, Path data, Map<Path, String> uses) {
+        if (file.startsWith(data)
+                && DirectoryLayout.isData(data.relativize(file).getName(0).toString())) {
+            return "could collide with the node's data";
+        }
+        String other = uses.put(file, setting.flag());
+        return other == null ? null : "is also the file of " + other;
+    }
+
+    private static Path real(Path path) throws IOException {
+        return path.toFile().getCanonicalFile().toPath();
+    }
+}

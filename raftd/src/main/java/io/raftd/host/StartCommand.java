@@ -1,0 +1,99 @@
+package io.raftd.host;
+
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitCode;
+import io.raftd.config.ExitException;
+import io.raftd.host.RunState.Phase;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.storage.Identity;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.text.ShellWord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code raftd start} adds to {@code --detach}. If the directory is in use, it waits until
+ * either the same node is ready there, or the directory is free.
+ */
+public final class StartCommand {
+    /** The wait for a holder to leave. One that starts gets as long as it needs. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final DaemonConfig config;
+    private boolean waited;
+
+    public StartCommand(DaemonConfig config) {
+        this.config = config;
+    }
+
+    /** Opens the directory. If the node already runs, says so and returns null. */
+    public @Nullable DiskFiles openUnlessRunning(Supplier<DiskFiles> open) {
+        Polling polling = new Polling(TIMEOUT);
+        while (true) {
+            StorageFailure inUse;
+            try {
+                return open.get();
+            } catch (StorageFailure failure) {
+                if (failure.kind() != StorageFailure.Kind.IN_USE) {
+                    throw failure;
+                }
+                inUse = failure;
+            }
+            try {
+                DirectoryHolder holder = DirectoryHolder.of(config.data());
+                if (holder != null && isThisNodeAndReady(holder)) {
+                    System.out.println(config.id() + " already runs"
+                            + (holder.process() == null ? "" : " as " + holder.process()));
+                    return null;
+                }
+                if (holder != null && holder.is(Phase.STARTING)) {
+                    polling = new Polling(TIMEOUT);
+                }
+            } catch (IOException e) {
+                throw ExitException.usage(DataPathProblem.unusable(config.data(), e));
+            }
+            sayWaiting();
+            if (!polling.pause()) {
+                throw inUse;
+            }
+        }
+    }
+
+    private boolean isThisNodeAndReady(DirectoryHolder holder) throws IOException {
+        holder.requireAwake(config.data());
+        LocalProcess process = holder.process();
+        RunState state = holder.state();
+        if (holder.is(Phase.STOPPING) || process != null && !process.isNode()) {
+            return false;
+        }
+        if (state == null) {
+            return ownsDirectory() && PortProbe.isThisNode(config);
+        }
+        String wanted = RunState.of(state.phase(), config).node();
+        if (!state.node().equals(wanted)) {
+            throw new ExitException(
+                    ExitCode.IN_USE,
+                    process + " runs on " + config.data() + " as " + state.node() + ", not as "
+                            + wanted,
+                    "correct the options, or first: raftd stop --data "
+                            + ShellWord.of(config.data()));
+        }
+        return holder.is(Phase.READY);
+    }
+
+    private boolean ownsDirectory() throws IOException {
+        try (DiskFiles files = DiskFiles.openUnlocked(config.data())) {
+            Identity identity = Identity.read(files);
+            return identity != null && identity.node().equals(config.id());
+        }
+    }
+
+    private void sayWaiting() {
+        if (!waited) {
+            waited = true;
+            System.err.println("raftd: waiting for the process that uses the data directory");
+        }
+    }
+}
