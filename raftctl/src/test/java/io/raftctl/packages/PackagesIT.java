@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.house.Sources;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,10 +128,48 @@ class PackagesIT {
         // The archive has this class only if a node served a client during the training run.
         machine.run("grep -q io/raftd/server/ClientConnection /var/cache/raftd/*/raftd.*");
 
+        String pid = machine.run("systemctl show -P MainPID raftd");
+        machine.run("apt-get install -y needrestart; needrestart -r a");
+        assertThat(machine.run("systemctl show -P MainPID raftd")).isEqualTo(pid);
+
+        machine.run("echo bogus >>/etc/raftd/raftd.toml; systemctl reload raftd");
+        machine.eventually("journalctl -u raftd -p err | grep 'not reloaded'");
+        assertThat(machine.run("journalctl -u raftd -p warning"))
+                .doesNotContain("INFO", "raftd ready");
+
         machine.run("touch -c /usr/lib/jvm/default-java/bin/java");
         machine.run("dpkg-trigger --no-await --by-package=dpkg /usr/lib/jvm");
         machine.run("dpkg --triggers-only --pending");
         assertStartsFromArchives(machine.as("nobody"));
+    }
+
+    /** The earlier package has only its conffile, from which dpkg decides whether to ask. */
+    @Test
+    void upgradeKeepsEditedDefaultsWithoutAQuestion() throws Exception {
+        Bash machine = network.boot(1);
+        for (String release : List.of("824688b5", "3f53c8e8")) {
+            String defaults = Bash.in(Sources.ROOT)
+                    .run("git show " + release + ":raftctl/src/dist/system/default | base64 -w0");
+            machine.run("""
+                    mkdir -p /old/DEBIAN /old/etc/default
+                    echo %s | base64 -d >/old/etc/default/raftd
+                    echo /etc/default/raftd >/old/DEBIAN/conffiles
+                    dpkg-deb -f /dist/*_all.deb Package Architecture >/old/DEBIAN/control
+                    echo 'Version: 1.0' >>/old/DEBIAN/control
+                    dpkg-deb -b /old; dpkg -i /old.deb
+                    echo '# mine' >>/etc/default/raftd
+                    dpkg -i /dist/*_$(dpkg --print-architecture).deb </dev/null
+                    grep mine /etc/default/raftd
+                    dpkg --purge raftd; [ ! -e /etc/default/raftd ]""".formatted(defaults));
+        }
+    }
+
+    /** A change to a released conffile would stop the upgrade of each user who has edited it. */
+    @Test
+    void conffilesNeverChange() throws Exception {
+        assertThat(Bash.in(BuiltPackages.directory())
+                        .run("dpkg-deb --fsys-tarfile *_all.deb | tar -xO ./etc | md5sum"))
+                .startsWith("d44287982b0f1343ef01de601dd89642");
     }
 
     private static void followFirstSteps(Bash machine, String printed) throws Exception {
