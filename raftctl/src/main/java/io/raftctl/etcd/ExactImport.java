@@ -1,12 +1,12 @@
 package io.raftctl.etcd;
 
+import io.raftctl.backup.RestoreSteps;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.offline.RestoreBatches;
-import io.raftctl.snapshot.RestoreSteps;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;

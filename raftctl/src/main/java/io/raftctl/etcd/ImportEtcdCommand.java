@@ -2,6 +2,7 @@ package io.raftctl.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftctl.backup.RestoreSteps;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.ParserSettings;
@@ -9,7 +10,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
-import io.raftctl.snapshot.RestoreSteps;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
 import java.io.IOException;

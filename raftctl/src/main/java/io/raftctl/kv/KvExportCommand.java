@@ -2,11 +2,11 @@ package io.raftctl.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftctl.backup.BackupKeys;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.PinnedRange;
-import io.raftctl.snapshot.BackupKeys;
 import io.raftd.client.ClusterClient;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;

@@ -1,10 +1,10 @@
 package io.raftctl.kv;
 
+import io.raftctl.backup.BackupKeys;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
-import io.raftctl.snapshot.BackupKeys;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;

@@ -3,13 +3,13 @@ package io.raftctl.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.BackupKeys;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
-import io.raftctl.snapshot.BackupKeys;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;

@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.SavedBackup;
 import io.raftctl.cli.Failure;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;

@@ -1,5 +1,8 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.NodeAttempts;
+import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;

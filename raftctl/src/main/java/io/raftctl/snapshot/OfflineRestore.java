@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.SnapshotArgument;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;

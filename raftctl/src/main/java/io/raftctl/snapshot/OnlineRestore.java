@@ -1,5 +1,8 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.RestoreSteps;
+import io.raftctl.backup.SnapshotTimeouts;
+import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;

@@ -1,5 +1,7 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.PastState;
+import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;

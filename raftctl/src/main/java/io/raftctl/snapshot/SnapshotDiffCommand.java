@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.BackupKeys;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;

@@ -1,5 +1,7 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.offline.InputFile;
+import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.SnapshotFile.MemberInfo;
 import io.raftctl.output.Column;
@@ -18,6 +20,11 @@ record SnapshotDocument(String file, Contents contents) implements Document {
             List.of(Column.of("FIELD", Field::name), Column.of("VALUE", Field::value));
 
     private record Field(String name, Object value) {}
+
+    /** Verifies and summarizes a file. */
+    static SnapshotDocument read(InputFile file) {
+        return new SnapshotDocument(file.path().toString(), SnapshotFile.read(file));
+    }
 
     @Override
     public void text(TextPage page) {

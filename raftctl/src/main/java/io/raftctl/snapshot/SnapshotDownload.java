@@ -1,5 +1,7 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.wire.SnapshotInfo;
 

@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.SnapshotArgument;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 
@@ -26,7 +27,7 @@ final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        globals().output().print(file.read(globals()));
+        globals().output().print(SnapshotDocument.read(file.input(globals())));
         return 0;
     }
 }

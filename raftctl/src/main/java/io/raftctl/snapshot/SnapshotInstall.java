@@ -1,6 +1,8 @@
 package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.TransferDeadline;
+import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;

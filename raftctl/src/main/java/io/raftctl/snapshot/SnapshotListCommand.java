@@ -1,5 +1,9 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.RemoteArchive;
+import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.SavedBackup;
+import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;

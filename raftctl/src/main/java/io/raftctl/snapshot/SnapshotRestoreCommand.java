@@ -1,5 +1,7 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.SnapshotArgument;
+import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;

@@ -1,5 +1,7 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;

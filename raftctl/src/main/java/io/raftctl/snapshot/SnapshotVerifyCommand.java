@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.SnapshotArgument;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 
@@ -25,7 +26,7 @@ final class SnapshotVerifyCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SnapshotDocument intact = file.read(globals());
+        SnapshotDocument intact = SnapshotDocument.read(file.input(globals()));
         globals()
                 .output()
                 .print(

@@ -1,5 +1,6 @@
 package io.raftctl.undo;
 
+import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
@@ -7,7 +8,6 @@ import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
-import io.raftctl.snapshot.PastState;
 import io.raftd.client.view.ClusterView;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;

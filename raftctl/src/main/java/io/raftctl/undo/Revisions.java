@@ -1,11 +1,11 @@
 package io.raftctl.undo;
 
+import io.raftctl.backup.PastState;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.Replay;
-import io.raftctl.snapshot.PastState;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Step;

@@ -120,6 +120,7 @@ class LayeringTest {
     private static final String PROCESS = "io.raftctl.process";
     private static final String RECOVER = "io.raftctl.recover";
     private static final String SHELL = "io.raftctl.shell";
+    private static final String BACKUP = "io.raftctl.backup";
     private static final String SNAPSHOT = "io.raftctl.snapshot";
     private static final String KV_VERBS = "io.raftctl.kv";
 
@@ -259,17 +260,18 @@ class LayeringTest {
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
-            Map.entry(KV_VERBS, Set.of(OFFLINE, SNAPSHOT)),
-            Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, SNAPSHOT, KV)),
+            Map.entry(KV_VERBS, Set.of(OFFLINE, BACKUP)),
+            Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, BACKUP, KV)),
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
             Map.entry(LOG, Set.of(OFFLINE)),
-            Map.entry("io.raftctl.undo", Set.of(OFFLINE, SNAPSHOT)),
+            Map.entry("io.raftctl.undo", Set.of(OFFLINE, BACKUP)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
             Map.entry(SHELL, Set.of(PLAYGROUND, LOCK)),
-            Map.entry(SNAPSHOT, Set.of(OFFLINE, KV)));
+            Map.entry(BACKUP, Set.of(OFFLINE, KV)),
+            Map.entry(SNAPSHOT, Set.of(OFFLINE, BACKUP, KV)));
 
     /**
      * Matches the classes of verb packages: all subpackages of raftctl that are not in

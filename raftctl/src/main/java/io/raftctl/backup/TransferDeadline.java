@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
@@ -13,7 +13,7 @@ import java.time.Duration;
  * expires. The overall timeout limits the total time, and the stall timeout limits the time without
  * progress.
  */
-final class TransferDeadline {
+public final class TransferDeadline {
     private static final Duration MAX_REQUEST = Duration.ofSeconds(5);
 
     /**
@@ -32,11 +32,12 @@ final class TransferDeadline {
     private Deadline stall;
 
     /** Starts both timeouts now. */
-    TransferDeadline(Globals globals, Duration stallTimeout, Duration timeout) {
+    public TransferDeadline(Globals globals, Duration stallTimeout, Duration timeout) {
         this(globals, stallTimeout, "--stall-timeout", timeout);
     }
 
-    TransferDeadline(Globals globals, Duration stallTimeout, String stallOption, Duration timeout) {
+    public TransferDeadline(
+            Globals globals, Duration stallTimeout, String stallOption, Duration timeout) {
         this.stallOption = stallOption;
         this.globals = globals;
         this.stallTimeout = stallTimeout;
@@ -46,7 +47,7 @@ final class TransferDeadline {
     }
 
     /** Records progress, which restarts the stall timeout. */
-    void recordProgress() {
+    public void recordProgress() {
         stall = Deadline.after(stallTimeout);
     }
 
@@ -71,7 +72,7 @@ final class TransferDeadline {
     }
 
     /** Pauses before a retry, or fails like {@link #check} if no time is left. */
-    void awaitRetry(Failure last) {
+    public void awaitRetry(Failure last) {
         check(last);
         globals.pause(RETRY_INTERVAL);
     }
@@ -80,7 +81,7 @@ final class TransferDeadline {
      * Fails if the thread is interrupted or the time is up. A timeout error carries the code and
      * message of {@code last}, the most recent failure.
      */
-    void check(Failure last) {
+    public void check(Failure last) {
         Failure.checkInterrupted();
         if (overall.isOver()) {
             throw expired(last, "timed out after ", timeout, "--timeout");

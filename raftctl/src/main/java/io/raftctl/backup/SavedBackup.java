@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -33,13 +33,16 @@ import org.jspecify.annotations.Nullable;
  * @param contents null if the file is damaged or unreadable
  * @param error what is wrong with the file, or null
  */
-record SavedBackup(
+public record SavedBackup(
         Path file, @Nullable Contents contents, @Nullable String error) {
-    static final Listing.Shape<SavedBackup> SHAPE = new Listing.Shape<>(
+    public static final Listing.Shape<SavedBackup> SHAPE = new Listing.Shape<>(
             "backups",
             List.of(
                     Column.of("FILE", backup -> backup.file.getFileName()),
-                    Column.of("LAST-WRITE", backup -> backup.get(c -> Moment.clock(c.timeMs()))),
+                    Column.of(
+                            "LAST-WRITE",
+                            backup -> backup.get(
+                                    c -> Text.clock(c.timeMs(), System.currentTimeMillis()))),
                     Column.of(
                             "KEYS",
                             backup -> backup.contents == null ? "damaged" : backup.contents.keys()),
@@ -54,14 +57,14 @@ record SavedBackup(
             .thenComparing(SavedBackup::file);
 
     /** Verifies all backups in a directory, and returns them oldest first. */
-    static List<SavedBackup> in(Path directory, ByteMeters meters) {
+    public static List<SavedBackup> in(Path directory, ByteMeters meters) {
         return files(directory).stream()
                 .map(file -> read(file, meters))
                 .sorted(BY_AGE)
                 .toList();
     }
 
-    static List<Path> files(Path directory) {
+    public static List<Path> files(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(
                             file -> file.toString().endsWith(".snap") && Files.isRegularFile(file))
@@ -74,7 +77,7 @@ record SavedBackup(
         }
     }
 
-    static SavedBackup read(Path file, ByteMeters meters) {
+    public static SavedBackup read(Path file, ByteMeters meters) {
         try {
             return new SavedBackup(
                     file,

@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
@@ -26,8 +26,8 @@ import java.util.List;
  * <p>Writing or verifying a snapshot can take a long time, and the node answers BUSY meanwhile. It
  * does so with a hung disk too, so only the bytes that it works through or sends count as progress.
  */
-final class RemoteSnapshots {
-    static final String ANOTHER_NODE = "save from another node with --node ID";
+public final class RemoteSnapshots {
+    public static final String ANOTHER_NODE = "save from another node with --node ID";
 
     private static final int PART_BYTES = 1 << 20;
 
@@ -46,31 +46,31 @@ final class RemoteSnapshots {
     /** A figure of the node that changes while it writes a snapshot. */
     private long written = -1;
 
-    RemoteSnapshots(ClusterProbe probe, String node, TransferDeadline deadline) {
+    public RemoteSnapshots(ClusterProbe probe, String node, TransferDeadline deadline) {
         this.probe = probe;
         this.node = node;
         this.deadline = deadline;
     }
 
-    String node() {
+    public String node() {
         return node;
     }
 
-    TransferDeadline deadline() {
+    public TransferDeadline deadline() {
         return deadline;
     }
 
     /** Returns the name of this node's snapshot, for messages. */
-    String name() {
+    public String name() {
         return "the snapshot of " + node;
     }
 
-    List<SnapshotInfo> list() {
+    public List<SnapshotInfo> list() {
         return ask(LIST).response().getSnapshotsListed().getSnapshotsList();
     }
 
     /** Waits until the node has applied the entry at {@code index}. */
-    void awaitApplied(long index, ProgressReporter progress) {
+    public void awaitApplied(long index, ProgressReporter progress) {
         long applied = -1;
         long received = -1;
         while (true) {
@@ -100,7 +100,7 @@ final class RemoteSnapshots {
      * Asks the node for a snapshot at {@code minIndex} or later. The node takes a new snapshot only
      * if no existing snapshot qualifies.
      */
-    SnapshotInfo take(long minIndex, ProgressReporter progress) {
+    public SnapshotInfo take(long minIndex, ProgressReporter progress) {
         Request.Builder take =
                 Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex));
         Duration patience = REPORT_INTERVAL;
@@ -146,7 +146,7 @@ final class RemoteSnapshots {
      * Reads at least one byte of a snapshot, starting at {@code offset}. Fails with NOT_FOUND if
      * the node has deleted the snapshot.
      */
-    byte[] read(SnapshotInfo snapshot, long offset, ProgressReporter progress) {
+    public byte[] read(SnapshotInfo snapshot, long offset, ProgressReporter progress) {
         // Restart the stall timeout. The caller may have spent a long time writing to a slow pipe,
         // and that time must not count as a stall of the node.
         deadline.recordProgress();

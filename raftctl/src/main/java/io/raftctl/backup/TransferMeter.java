@@ -1,16 +1,16 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.text.Phrases;
 
 /** Shows the progress of a transfer, such as "168 of 390 MiB, about 12 s left". */
-final class TransferMeter {
+public final class TransferMeter {
     private final ProgressReporter progress;
     private final String activity;
     private long firstBytes = Long.MAX_VALUE;
     private long firstAt;
 
-    TransferMeter(ProgressReporter progress, String activity) {
+    public TransferMeter(ProgressReporter progress, String activity) {
         this.progress = progress;
         this.activity = activity;
     }
@@ -18,13 +18,13 @@ final class TransferMeter {
     /**
      * Starts measuring the transfer rate. {@code done} is the number of bytes transferred so far.
      */
-    void start(long done) {
+    public void start(long done) {
         firstBytes = done;
         firstAt = System.nanoTime();
     }
 
     /** Shows the progress, unless the transfer is complete. */
-    void show(long done, long total) {
+    public void show(long done, long total) {
         if (done < firstBytes) {
             start(done);
         }

@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import com.google.protobuf.ByteString;
 
@@ -16,12 +16,12 @@ import io.raftd.protocol.wire.SnapshotRead;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the snapshots and the committed entries of a running node. */
-final class RemoteArchive implements ArchiveSource {
+public final class RemoteArchive implements ArchiveSource {
     private static final int PAGE_BYTES = 1 << 20;
 
     private final RemoteSnapshots node;
 
-    RemoteArchive(RemoteSnapshots node) {
+    public RemoteArchive(RemoteSnapshots node) {
         this.node = node;
     }
 
@@ -32,7 +32,7 @@ final class RemoteArchive implements ArchiveSource {
 
     /** Returns the reach, or null if the node runs a version that cannot report it. */
     @Nullable
-    ArchiveListed tryReach() {
+    public ArchiveListed tryReach() {
         try {
             return ask(ArchiveRead.newBuilder()).response().getArchive();
         } catch (Failure e) {

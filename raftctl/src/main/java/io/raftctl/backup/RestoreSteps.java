@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -45,7 +45,7 @@ public final class RestoreSteps {
      */
     private long revision;
 
-    RestoreSteps(String activity, ClusterClient client, TransferDeadline deadline) {
+    public RestoreSteps(String activity, ClusterClient client, TransferDeadline deadline) {
         this.activity = activity;
         this.client = client;
         this.deadline = deadline;
@@ -59,7 +59,7 @@ public final class RestoreSteps {
                 new TransferDeadline(globals, timeout, "--timeout", SnapshotTimeouts.NO_LIMIT));
     }
 
-    long revision() {
+    public long revision() {
         return revision;
     }
 

@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
@@ -73,7 +73,7 @@ public final class BackupKeys {
         return input;
     }
 
-    String clusterId() {
+    public String clusterId() {
         return file.clusterId();
     }
 

@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -10,6 +10,7 @@ import io.raftctl.offline.ArchiveSource;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.MemoryException;
 import io.raftctl.offline.Replay;
+import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -31,7 +32,7 @@ public final class PastState {
         return at(globals, probe, log, index, new SnapshotTimeouts().begin(globals));
     }
 
-    static Replay at(
+    public static Replay at(
             Globals globals,
             ClusterProbe probe,
             ClusterLog log,
@@ -57,7 +58,7 @@ public final class PastState {
     }
 
     /** Returns the node with the oldest base. Fails if all are too old to have any. */
-    static Reach furthest(ClusterLog log) {
+    public static Reach furthest(ClusterLog log) {
         return log.reaches().stream()
                 .filter(Reach::archives)
                 .min(Comparator.comparingLong(reach -> reach.listed().getBasesCount() == 0
@@ -67,7 +68,7 @@ public final class PastState {
     }
 
     /** Replays the log of one running or stopped node. */
-    static Replay replay(Globals globals, ArchiveSource source, UUID cluster, long index) {
+    public static Replay replay(Globals globals, ArchiveSource source, UUID cluster, long index) {
         ArchiveListed reach = source.reach();
         SnapshotInfo base = base(reach, index);
         if (base == null) {
@@ -116,7 +117,7 @@ public final class PastState {
     }
 
     /** Returns the newest base that is not after this index, or null if there is none. */
-    static @Nullable SnapshotInfo base(ArchiveListed reach, long index) {
+    public static @Nullable SnapshotInfo base(ArchiveListed reach, long index) {
         return reach.getBasesList().stream()
                 .filter(base -> base.getIndex() <= index)
                 .reduce((older, newer) -> newer)
@@ -127,7 +128,7 @@ public final class PastState {
      * Returns the failure for a moment without a {@link #base}. It offers the earliest moment, but
      * does not take it, because that one may already include the mistake.
      */
-    static Failure outOfReach(String moment, String node, ArchiveListed reach) {
+    public static Failure outOfReach(String moment, String node, ArchiveListed reach) {
         if (reach.getBasesCount() == 0) {
             return new Failure(ErrorCode.NOT_FOUND, node + " has no state to start from")
                     .withNext("save from another node");
@@ -136,7 +137,7 @@ public final class PastState {
         long index = Math.max(1, earliest.getIndex());
         return new Failure(ErrorCode.NOT_FOUND, moment + " is out of reach")
                 .withDetails(List.of(node + " reaches back to index " + index + " ("
-                        + Moment.clock(earliest.getWallTimeMs()) + ")"))
+                        + Text.clock(earliest.getWallTimeMs(), System.currentTimeMillis()) + ")"))
                 .withNext(
                         "for that earliest moment, give --before " + (index + 1),
                         "or use an older backup; raftd's --keep-log sets the reach");

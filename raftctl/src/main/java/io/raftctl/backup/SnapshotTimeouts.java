@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
@@ -9,13 +9,13 @@ import java.time.Duration;
  * The {@code --stall-timeout} option, which limits how long a {@code raftctl snapshot} command
  * waits for progress.
  */
-final class SnapshotTimeouts {
+public final class SnapshotTimeouts {
     /** A duration longer than any system's uptime. */
     static final Duration NO_LIMIT = Duration.ofDays(10_000);
 
     private Duration stallTimeout = Globals.STALL_TIMEOUT;
 
-    void describe(Syntax syntax) {
+    public void describe(Syntax syntax) {
         syntax.option("--stall-timeout")
                 .label("DURATION")
                 .about("fail after this long without progress (default 30s);"
@@ -24,7 +24,7 @@ final class SnapshotTimeouts {
     }
 
     /** Starts the stall timer. The total time is unlimited unless {@code --timeout} is given. */
-    TransferDeadline begin(Globals globals) {
+    public TransferDeadline begin(Globals globals) {
         return new TransferDeadline(globals, stallTimeout, globals.timeout(NO_LIMIT));
     }
 }

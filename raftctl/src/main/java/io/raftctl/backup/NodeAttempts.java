@@ -1,4 +1,4 @@
-package io.raftctl.snapshot;
+package io.raftctl.backup;
 
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Tries one node after the other, for work that any of them can do. */
-final class NodeAttempts {
+public final class NodeAttempts {
     /** A failure that ends the attempts, because no other node would help. */
-    static final class FinalException extends CodedException {
-        FinalException(Failure failure) {
+    public static final class FinalException extends CodedException {
+        public FinalException(Failure failure) {
             super(
                     failure.code(),
                     String.valueOf(failure.getMessage()),
@@ -28,7 +28,7 @@ final class NodeAttempts {
      * Returns the result of the first node that does not fail, or throws the last node's failure.
      * Only a {@link Failure} or a {@link DamageException} counts as the node's fault.
      */
-    static <T> T first(
+    public static <T> T first(
             Globals globals,
             List<String> nodes,
             TransferDeadline deadline,
