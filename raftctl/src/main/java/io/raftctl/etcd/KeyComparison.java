@@ -1,7 +1,7 @@
 package io.raftctl.etcd;
 
-import com.google.protobuf.ByteString;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyMerge;
 import io.raftctl.cluster.KeyTally;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
@@ -76,6 +76,10 @@ final class KeyComparison {
             KeyCursor<KeyValue> copies,
             Consumer<KeyValue> each,
             Differences differences) {
+        KeyMerge merge = new KeyMerge(copies, copy -> {
+            onlyInTarget.add(copy);
+            differences.found(null, copy);
+        });
         for (KeyCursor<KeyValue> originals = source.keys(); originals.peek() != null; ) {
             KeyValue item = originals.advance();
             each.accept(item);
@@ -86,7 +90,7 @@ final class KeyComparison {
                 }
                 leases.add(item.getLease());
             }
-            KeyValue copy = seek(copies, item.getKey(), differences);
+            KeyValue copy = merge.match(item.getKey());
             if (copy != null && isEqual(item, copy)) {
                 equal++;
             } else {
@@ -94,7 +98,7 @@ final class KeyComparison {
                 differences.found(item, copy);
             }
         }
-        seek(copies, null, differences);
+        merge.end();
         return this;
     }
 
@@ -102,25 +106,6 @@ final class KeyComparison {
         return copy.getValue().equals(item.getValue())
                 && copy.getLease() == item.getLease()
                 && (!export || copy.getModRevision() >= item.getModRevision());
-    }
-
-    /**
-     * Advances the cursor over the target's keys until it is past {@code key}, or to its end.
-     * Returns the target's copy of that key, or null if it has none.
-     */
-    private @Nullable KeyValue seek(
-            KeyCursor<KeyValue> copies, @Nullable ByteString key, Differences differences) {
-        for (KeyValue copy; (copy = copies.peek()) != null; ) {
-            int order = key == null
-                    ? -1
-                    : ByteString.unsignedLexicographicalComparator().compare(copy.getKey(), key);
-            if (order >= 0) {
-                return order == 0 ? copies.advance() : null;
-            }
-            onlyInTarget.add(copies.advance());
-            differences.found(null, copy);
-        }
-        return null;
     }
 
     long equal() {

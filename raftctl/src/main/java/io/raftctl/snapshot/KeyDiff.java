@@ -1,8 +1,7 @@
 package io.raftctl.snapshot;
 
-import com.google.protobuf.ByteString;
-
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyMerge;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftd.protocol.wire.KeyValue;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Walks two sorted lists of keys side by side, and prints and counts their differences. */
+/** Prints and counts the differences between two sorted lists of keys. */
 final class KeyDiff {
     /** Rows are printed in batches of this size, so that the columns of a table line up. */
     private static final int BATCH_BYTES = 256 << 10;
@@ -32,22 +31,12 @@ final class KeyDiff {
 
     /** Compares all keys. The last rows are held back until {@link #flush}. */
     void compare(KeyCursor<KeyValue> before, KeyCursor<KeyValue> after) {
-        while (before.peek() != null || after.peek() != null) {
-            int order = order(before, after);
-            add(new Difference(
-                    order <= 0 ? before.advance() : null, order >= 0 ? after.advance() : null));
+        KeyMerge merge = new KeyMerge(after, added -> add(new Difference(null, added)));
+        while (before.peek() != null) {
+            KeyValue old = before.advance();
+            add(new Difference(old, merge.match(old.getKey())));
         }
-    }
-
-    /** Compares the next keys. The end of a list comes after every key. */
-    private static int order(KeyCursor<KeyValue> before, KeyCursor<KeyValue> after) {
-        KeyValue left = before.peek();
-        KeyValue right = after.peek();
-        if (left == null || right == null) {
-            return left == null ? 1 : -1;
-        }
-        return ByteString.unsignedLexicographicalComparator()
-                .compare(left.getKey(), right.getKey());
+        merge.end();
     }
 
     private void add(Difference row) {

@@ -8,6 +8,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyMerge;
 import io.raftctl.cluster.KeyTally;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
@@ -210,6 +211,7 @@ final class PrefixRestore {
     /** One pass over the file and the cluster. It hands out the differences in batches. */
     private final class Comparison {
         private final KeyCursor<KeyValue> current = KeyCursor.over(range, this::read);
+        private final KeyMerge merge = new KeyMerge(current, this::delete);
         private final WriteBatches batches;
         private final LongConsumer surplus =
                 globals.delayedProgress().begin("Reading the keys to delete", ByteMeters.UNKNOWN);
@@ -247,9 +249,7 @@ final class PrefixRestore {
                         }
                     },
                     this::skip);
-            while (current.peek() != null) {
-                delete(current.advance());
-            }
+            merge.end();
             batches.flush();
             return this;
         }
@@ -262,17 +262,11 @@ final class PrefixRestore {
 
         /** Like a whole restore, this leaves the cluster's expiring keys alone. */
         private void compare(ByteString key, ByteString value) {
-            KeyValue now = current.peek();
-            while (now != null
-                    && ByteString.unsignedLexicographicalComparator().compare(now.getKey(), key)
-                            < 0) {
-                delete(current.advance());
-                now = current.peek();
-            }
+            KeyValue now = merge.match(key);
             restored++;
-            if (now == null || !now.getKey().equals(key)) {
+            if (now == null) {
                 created++;
-            } else if (current.advance().getValue().equals(value)) {
+            } else if (now.getValue().equals(value)) {
                 return;
             } else if (now.getLease() == 0) {
                 replaced++;
