@@ -28,17 +28,19 @@ public final class WideTxn {
      * @param earlier the number of batches before it
      * @param inner the length of the longest list within an operation, at most 3
      */
-    public static int capacity(long earlier, int inner) {
+    static int capacity(long earlier, int inner) {
         return earlier < PLAIN_BATCHES ? LIST_LIMIT - inner : GROUPS * GROUP;
+    }
+
+    /** Returns the length of the longest list within an operation. */
+    static int inner(Txn.Op operation) {
+        return Math.max(
+                operation.getTxn().getComparesCount(), operation.getTxn().getThenCount());
     }
 
     /** Returns a transaction that runs the operations in order. It has groups only if it must. */
     public static Txn.Builder of(List<Txn.Op> operations) {
-        int inner = operations.stream()
-                .map(Txn.Op::getTxn)
-                .mapToInt(txn -> Math.max(txn.getComparesCount(), txn.getThenCount()))
-                .max()
-                .orElse(0);
+        int inner = operations.stream().mapToInt(WideTxn::inner).max().orElse(0);
         Txn.Builder txn = Txn.newBuilder();
         if (operations.size() + inner <= LIST_LIMIT) {
             return txn.addAllThen(operations);

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Groups writes into batches that the nodes accept as a {@link WideTxn}. A write is a put, a
- * delete, or one of them in a nested transaction that holds its condition. The same writes give the
- * same batches, so a pass whose consumer does nothing is a plan.
+ * delete, or a nested transaction with up to three conditions and at most one put or delete. The
+ * same writes give the same batches, so a pass whose consumer does nothing is a plan.
  */
 public final class WriteBatches {
 
@@ -27,7 +27,7 @@ public final class WriteBatches {
     private final Consumer<List<Txn.Op>> to;
     private final List<Txn.Op> batch = new ArrayList<>();
     private long bytes;
-    private boolean nested;
+    private int inner;
     private long count;
 
     /** Goes by the limits of the nodes that have answered the client so far. */
@@ -39,14 +39,15 @@ public final class WriteBatches {
 
     /** Adds a write, and may first pass on the batch. Fails if no node would accept the write. */
     public void add(Txn.Op write) {
-        checkSize(write.hasTxn() ? write.getTxn().getThen(0).getPut() : write.getPut());
-        int maxWrites = WideTxn.capacity(count, nested || write.hasTxn() ? 1 : 0);
+        checkSize(write.getPut());
+        write.getTxn().getThenList().forEach(nested -> checkSize(nested.getPut()));
+        int maxWrites = WideTxn.capacity(count, Math.max(inner, WideTxn.inner(write)));
         if (batch.size() >= maxWrites || bytes + write.getSerializedSize() > maxBytes) {
             flush();
         }
         batch.add(write);
         bytes += write.getSerializedSize();
-        nested |= write.hasTxn();
+        inner = Math.max(inner, WideTxn.inner(write));
     }
 
     private void checkSize(Txn.Put put) {
@@ -68,7 +69,7 @@ public final class WriteBatches {
             count++;
             batch.clear();
             bytes = 0;
-            nested = false;
+            inner = 0;
         }
     }
 

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
+import io.raftctl.cluster.WideTxn;
+import io.raftctl.cluster.WriteBatches;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
@@ -30,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +41,9 @@ import org.jspecify.annotations.Nullable;
  * called.
  */
 final class ImportTarget implements AutoCloseable {
-    private static final int BATCH_KEYS = 128;
-    private static final int BATCH_BYTES = 256 << 10;
-    private static final int RENEWAL_IDS = 8192;
+    /** This many ids fit into a request whatever --max-request is. */
+    private static final int RENEWAL_IDS = 4096;
+
     private static final long RENEWAL_MS = 400;
 
     private final ClusterClient client;
@@ -48,8 +51,6 @@ final class ImportTarget implements AutoCloseable {
     private final KeyRange range;
     private final Set<Long> leases = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
-    private final Txn.Builder batch = Txn.newBuilder();
-    private long batchBytes;
     private long written;
 
     ImportTarget(ClusterClient client, KeyRange range) {
@@ -165,54 +166,51 @@ final class ImportTarget implements AutoCloseable {
         return call(LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
     }
 
-    /**
-     * Adds the write of a key to the next transaction. That transaction fails if the key has been
-     * written in raftd after revision {@code checked}.
-     */
-    void put(KeyValue item, long checked) {
-        int bytes = item.getSerializedSize() + item.getKey().size();
-        if (batch.getThenCount() == BATCH_KEYS || batchBytes + bytes > BATCH_BYTES) {
-            flush();
-        }
+    /** Returns the write of a key, on condition that raftd's is not newer than {@code checked}. */
+    static Txn.Op put(KeyValue item, long checked) {
         Txn.Put.Builder put = Txn.Put.newBuilder().setKey(item.getKey()).setValue(item.getValue());
         if (item.getLease() != 0) {
             put.setLease(item.getLease());
         }
-        batch.addThen(Txn.Op.newBuilder().setPut(put));
-        batch.addCompares(Txn.Compare.newBuilder()
+        Txn.Compare.Builder unchanged = Txn.Compare.newBuilder()
                 .setKeys(KeySpan.newBuilder().setKey(item.getKey()))
                 .setTarget(Txn.Compare.Target.MOD_REVISION)
                 .setRelation(Txn.Compare.Relation.LESS)
-                .setNumber(checked + 1));
-        batchBytes += bytes;
+                .setNumber(checked + 1);
+        Txn.Builder txn = Txn.newBuilder().addCompares(unchanged).addThen(Txn.Op.newBuilder().setPut(put));
+        return Txn.Op.newBuilder().setTxn(txn).build();
     }
 
-    void flush() {
-        if (batch.getThenCount() == 0) {
-            return;
-        }
-        Outcome outcome = call(batch);
+    /** Returns batches that send the writes of {@link #put}, and fail if a condition does. */
+    WriteBatches batches() {
+        return new WriteBatches(client, this::write);
+    }
+
+    private void write(List<Txn.Op> puts) {
+        Outcome outcome = call(WideTxn.of(puts));
         if (outcome.code() == ErrorCode.TOO_LARGE) {
             throw Failure.of(outcome)
-                    .withMessage("raftd refuses a write of " + Phrases.size(batchBytes)
-                            + " at the key " + keyAt(0))
+                    .withMessage("raftd refuses the write at the key " + key(puts.get(0)) + " as too large")
                     .withNext("restart the nodes with a larger --max-request");
         }
         if (outcome.code() == ErrorCode.STATE_FULL) {
             throw Failure.of(outcome)
                     .withNext("restart the nodes with a larger heap or --max-state");
         }
-        TxnResult result = Failure.check(outcome).response().getTxn();
-        if (result.hasFailedCompare()) {
+        // The answer to a retry has no results. The import's last comparison then finds a conflict.
+        List<TxnResult.OpResult> results =
+                WideTxn.results(Failure.check(outcome).response().getTxn(), puts.size());
+        List<Txn.Op> conflicts = IntStream.range(0, results.size())
+                .filter(i -> results.get(i).getTxn().hasFailedCompare())
+                .mapToObj(puts::get)
+                .toList();
+        written += puts.size() - conflicts.size();
+        if (!conflicts.isEmpty()) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
-                            "another client wrote " + keyAt(result.getFailedCompare())
-                                    + " during the import")
+                            "another client wrote " + key(conflicts.get(0)) + " during the import")
                     .withNext("stop the clients that write these keys to raftd");
         }
-        written += batch.getThenCount();
-        batch.clear();
-        batchBytes = 0;
     }
 
     /** Returns the number of keys written so far. */
@@ -220,8 +218,8 @@ final class ImportTarget implements AutoCloseable {
         return written;
     }
 
-    private String keyAt(int position) {
-        return KeyTally.quote(batch.getThen(position).getPut().getKey());
+    private static String key(Txn.Op put) {
+        return KeyTally.quote(put.getTxn().getThen(0).getPut().getKey());
     }
 
     private Outcome call(Txn.Builder txn) {

@@ -2,11 +2,11 @@ package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.WriteBatches;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -88,16 +88,17 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
     }
 
     private void copy(long checked) {
+        WriteBatches batches = target.batches();
         LockQueues queues = new LockQueues();
         compare("Copying", item -> {
             if (!queues.offer(item)) {
-                target.put(item, checked);
+                batches.add(ImportTarget.put(item, checked));
             }
         });
-        target.flush();
+        batches.flush();
         for (KeyValue item : queues.oldestFirst()) {
-            target.put(item, checked);
-            target.flush();
+            batches.add(ImportTarget.put(item, checked));
+            batches.flush();
         }
     }
 

@@ -5,7 +5,6 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cluster.WideTxn;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
@@ -25,9 +24,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -37,10 +33,6 @@ import java.util.function.Consumer;
  * heap.
  */
 final class ImportFile implements Closeable {
-    /** How many conditions the import asks about each key. */
-    private static final int COMPARISONS = 3;
-
-    private static final int BATCH_BYTES = 768 << 10;
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final InputFile input;
@@ -191,36 +183,14 @@ final class ImportFile implements Closeable {
         return keys;
     }
 
-    /**
-     * Passes all keys to the consumer in batches, in the file's order. No key occurs twice in a
-     * batch.
-     */
-    void forEachBatch(Consumer<List<Txn.Put>> consumer) throws IOException {
+    /** Passes all keys to the consumer, in the file's order. */
+    void forEach(Consumer<Txn.Put> consumer) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(
                 Channels.newInputStream(spool.position(0)), BUFFER_BYTES);
-        Map<ByteString, Txn.Put> batch = new LinkedHashMap<>();
-        long bytes = 0;
-        long batches = 0;
         for (long i = 0; i < keys; i++) {
-            Txn.Put put = Txn.Put.parseFrom(in.readByteArray());
+            consumer.accept(Txn.Put.parseFrom(in.readByteArray()));
             // The stream would refuse to go beyond 2 GiB.
             in.resetSizeCounter();
-            // Before a key is written, a request compares the new value with the stored value. That
-            // request contains the key three times.
-            long size = 3L * put.getKey().size() + put.getValue().size();
-            if (batch.size() == WideTxn.capacity(batches, COMPARISONS)
-                    || batch.containsKey(put.getKey())
-                    || bytes > 0 && bytes + size > BATCH_BYTES) {
-                consumer.accept(List.copyOf(batch.values()));
-                batch.clear();
-                batches++;
-                bytes = 0;
-            }
-            batch.put(put.getKey(), put);
-            bytes += size;
-        }
-        if (!batch.isEmpty()) {
-            consumer.accept(List.copyOf(batch.values()));
         }
     }
 

@@ -7,6 +7,7 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.WideTxn;
+import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.output.Json;
@@ -19,7 +20,9 @@ import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -78,8 +81,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             if (file.keys() == 0) {
                 globals().say(input.name() + " is empty, so there is nothing to import");
             }
-            KvRequests requests = new KvRequests(globals(), client);
-            Pass planned = new Pass(requests);
+            Pass planned = new Pass(client);
             planned.run(file, "Comparing", changes -> {});
             file.checkSizes(client.maxRequest());
             KvPlan plan = new KvPlan(
@@ -95,7 +97,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                     plan.confirm(
                             globals(), "Replace " + Phrases.count(planned.replaced, "value") + "?");
                 }
-                Pass done = write(requests, file);
+                Pass done = write(client, file);
                 globals()
                         .output()
                         .print(
@@ -107,12 +109,12 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private Pass write(KvRequests requests, ImportFile file) {
-        Pass pass = new Pass(requests);
+    private Pass write(ClusterClient client, ImportFile file) {
+        Pass pass = new Pass(client);
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
             pass.run(file, "Importing", changes -> {
-                pass.revision = requests.write(fence, changes).getRevision();
+                pass.revision = pass.requests.write(fence, changes).getRevision();
                 pass.changed = true;
             });
             return pass;
@@ -137,6 +139,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
      * One pass over the file, which compares it with the stored keys and counts the differences.
      */
     private final class Pass {
+        private final ClusterClient client;
         private final KvRequests requests;
         private long keys;
         private long created;
@@ -144,15 +147,18 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         private @Nullable Long revision;
         private boolean changed;
 
-        Pass(KvRequests requests) {
-            this.requests = requests;
+        Pass(ClusterClient client) {
+            this.client = client;
+            requests = new KvRequests(globals(), client);
         }
 
         void run(ImportFile file, String activity, Consumer<Txn.Builder> changes)
                 throws IOException {
             try (ProgressReporter progress = globals().progress()) {
-                file.forEachBatch(batch -> {
-                    process(batch, changes);
+                Map<ByteString, Txn.Put> batch = new LinkedHashMap<>();
+                WriteBatches batches = new WriteBatches(client, full -> {
+                    process(List.copyOf(batch.values()), changes);
+                    batch.clear();
                     if (file.keys() >= KEYS_FOR_PROGRESS) {
                         progress.show(
                                 keys,
@@ -160,13 +166,24 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                                 activity + " key " + keys + " of " + file.keys());
                     }
                 });
+                file.forEach(put -> {
+                    // A transaction may write a key only once.
+                    if (batch.containsKey(put.getKey())) {
+                        batches.flush();
+                    }
+                    // The comparison is larger than the write, so it decides what fits.
+                    batches.add(comparison(put));
+                    batch.put(put.getKey(), put);
+                });
+                batches.flush();
             }
         }
 
         /** Compares a batch and passes on its changes, in halves if a node finds it too large. */
         private void process(List<Txn.Put> batch, Consumer<Txn.Builder> changes) {
             try {
-                TxnResult found = requests.read(comparisons(batch));
+                TxnResult found = requests.read(
+                        WideTxn.of(batch.stream().map(Pass::comparison).toList()));
                 revision = found.getRevision();
                 List<TxnResult.OpResult> results = WideTxn.results(found, batch.size());
                 List<Txn.Op> puts = new ArrayList<>();
@@ -201,20 +218,16 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                     .withNext("remove that key from the file, or raise --max-request of raftd");
         }
 
-        /** Returns a read that tells for each key whether it exists, and whether it is equal. */
-        private static Txn.Builder comparisons(List<Txn.Put> batch) {
-            List<Txn.Op> checks = new ArrayList<>();
-            for (Txn.Put put : batch) {
-                ByteString key = put.getKey();
-                Txn.Builder check = Txn.newBuilder()
-                        .addCompares(KvRequests.comparedWithZero(
-                                key, Txn.Compare.Target.VERSION, Txn.Compare.Relation.GREATER))
-                        .addCompares(KvRequests.comparedWithZero(
-                                key, Txn.Compare.Target.LEASE, Txn.Compare.Relation.EQUAL))
-                        .addCompares(KvRequests.hasValue(key, put.getValue()));
-                checks.add(Txn.Op.newBuilder().setTxn(check).build());
-            }
-            return WideTxn.of(checks);
+        /** Returns a read that reports whether a key exists, and whether it is equal. */
+        private static Txn.Op comparison(Txn.Put put) {
+            ByteString key = put.getKey();
+            Txn.Builder check = Txn.newBuilder()
+                    .addCompares(KvRequests.comparedWithZero(
+                            key, Txn.Compare.Target.VERSION, Txn.Compare.Relation.GREATER))
+                    .addCompares(KvRequests.comparedWithZero(
+                            key, Txn.Compare.Target.LEASE, Txn.Compare.Relation.EQUAL))
+                    .addCompares(KvRequests.hasValue(key, put.getValue()));
+            return Txn.Op.newBuilder().setTxn(check).build();
         }
 
         String summary() {

@@ -51,6 +51,9 @@ class ImportEtcdIT {
     final OperatedCluster daemons = new OperatedCluster();
 
     @RegisterExtension
+    final OperatedCluster narrow = new OperatedCluster("--max-request", "64KiB");
+
+    @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();
 
     private static ByteString bytes(String text) {
@@ -287,6 +290,19 @@ class ImportEtcdIT {
             assertThat(created("d")).isEqualTo(5_000_107);
             assertThat(importFile(etcd.bump(100).backup(), "-o json").err())
                     .contains("Raised raftd's revision", "the keys are open to every client");
+        }
+    }
+
+    @Test
+    void mergeKeepsWithinASmallRequestLimit() throws Exception {
+        SampleDatabase etcd = new SampleDatabase(1).put("k".repeat(4096), "v".repeat(60 << 10), 0);
+        for (int i = 0; i < 3000; i++) {
+            etcd.put("%04d".formatted(i), "v".repeat(i < 200 ? 2048 : 140), 0);
+        }
+        try (GrpcClient raftd = connect(narrow)) {
+            Ended ended = importFile(etcd.backup(), "--merge --to " + narrow.endpoints());
+            assertThat(ended.out()).as(ended.err()).startsWith("Imported 3001 keys");
+            assertThat(contents(raftd)).hasSize(3001);
         }
     }
 
