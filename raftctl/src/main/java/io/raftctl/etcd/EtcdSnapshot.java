@@ -186,6 +186,10 @@ final class EtcdSnapshot implements KeySource {
         return file.hasChecksum();
     }
 
+    boolean lacksMetaPage() {
+        return file.lacksMetaPage();
+    }
+
     /** Returns each lease's time to live, in milliseconds. */
     Map<Long, Long> leases() {
         return Collections.unmodifiableMap(leases);

@@ -117,6 +117,10 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         .say("warning: " + input.name() + " has no checksum, and after a crash"
                                 + " of etcd it may lack the last writes");
             }
+            if (snapshot.lacksMetaPage()) {
+                globals().say("warning: one of the two meta pages of " + input.name()
+                        + " is damaged; the other has revision " + snapshot.revision());
+            }
             String obstacle = obstacle(target);
             return obstacle == null
                     ? exactly(snapshot, snapshot, client, target)

@@ -9,10 +9,12 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a database of bbolt, the format of etcd's backups and of its file {@code member/snap/db}.
@@ -48,6 +50,7 @@ public final class BoltFile {
     private final String name;
     private final FileChannel channel;
     private final long size;
+    private final List<Meta> metas;
     private final Meta meta;
     private final BitSet visited = new BitSet();
     private final Map<String, Extent> buckets = new HashMap<>();
@@ -69,14 +72,17 @@ public final class BoltFile {
         this.name = name;
         this.channel = channel;
         size = channel.size();
-        if (size < START_BYTES || !startsLike(read(0, START_BYTES).array())) {
+        metas = validMetas();
+        if (metas.isEmpty() && (size < START_BYTES || !startsLike(read(0, START_BYTES).array()))) {
             throw new DamageException(
                     name + (size == 0 ? " is empty" : " is not a backup of etcd"),
                     List.of(),
                     "name a file from 'etcdctl snapshot save', or etcd's member/snap/db",
                     "for a backup of raftd, use 'raftctl snapshot restore'");
         }
-        meta = newestMeta();
+        meta = metas.stream()
+                .max(Comparator.comparingLong(Meta::transaction))
+                .orElseThrow(() -> damaged(0, size < META ? "the file is cut off" : "no meta page is valid"));
         if (meta.pages > size / meta.pageSize || size % SECTOR != 0 && !hasChecksum()) {
             throw damaged(size, "the file is cut off, or has extra bytes");
         }
@@ -96,6 +102,11 @@ public final class BoltFile {
         return size % SECTOR == Sha256.BYTES;
     }
 
+    /** Returns whether a meta page is damaged. If it was the newer, the last commit is lost. */
+    public boolean lacksMetaPage() {
+        return metas.size() < 2;
+    }
+
     /** Returns how much of the file {@link #forEach} has read. */
     public long visitedBytes() {
         return visitedBytes;
@@ -103,7 +114,7 @@ public final class BoltFile {
 
     /** Returns whether somebody has written to the database since it was opened. */
     public boolean hasChanged() throws IOException {
-        return !newestMeta().equals(meta);
+        return !validMetas().equals(metas);
     }
 
     /** Verifies the checksum of a backup, and reports the number of bytes read so far. */
@@ -120,13 +131,29 @@ public final class BoltFile {
         }
     }
 
-    private Meta newestMeta() throws IOException {
+    /**
+     * Returns the valid meta pages. A crash may spoil either, and bbolt then uses the other. Without
+     * the first one, the page size is unknown, so each possible size is tried.
+     */
+    private List<Meta> validMetas() throws IOException {
         Meta first = meta(0);
-        Meta second = meta(first.pageSize);
-        return second.transaction > first.transaction ? second : first;
+        if (first != null) {
+            Meta second = meta(first.pageSize);
+            return second == null ? List.of(first) : List.of(first, second);
+        }
+        for (int pageSize = SECTOR; pageSize <= MAX_PAGE; pageSize *= 2) {
+            Meta second = meta(pageSize);
+            if (second != null && second.pageSize == pageSize) {
+                return List.of(second);
+            }
+        }
+        return List.of();
     }
 
-    private Meta meta(long at) throws IOException {
+    private @Nullable Meta meta(long at) throws IOException {
+        if (at + META > size) {
+            return null;
+        }
         ByteBuffer page = read(at, META);
         long fnv1a = 0xcbf29ce484222325L;
         for (int i = HEADER; i < META - Long.BYTES; i++) {
@@ -139,7 +166,7 @@ public final class BoltFile {
                 || found.pageSize > MAX_PAGE
                 || found.pages < 0
                 || found.pages > Integer.MAX_VALUE) {
-            throw damaged(at, "the meta page is not valid");
+            return null;
         }
         if (page.getInt(20) != VERSION) {
             throw damaged(at, "the format has the unknown version " + page.getInt(20));

@@ -122,6 +122,30 @@ class EtcdSnapshotTest {
                 .withMessageContaining("changed while it was read");
     }
 
+    @Test
+    void eitherMetaPageIsEnough() throws IOException {
+        assertThat(read(sample.file()).lacksMetaPage()).isFalse();
+        for (int lost : List.of(0, PAGE)) {
+            for (int intactBytes : List.of(0, 24, 72)) {
+                byte[] file = sample.file();
+                System.arraycopy(file, PAGE, file, 0, PAGE);
+                Arrays.fill(file, lost + intactBytes, lost + PAGE, (byte) 0);
+                EtcdSnapshot snapshot = read(file);
+                assertThat(snapshot.lacksMetaPage()).isTrue();
+                assertThat(keys(snapshot)).hasSize(11);
+            }
+        }
+    }
+
+    @Test
+    void lossOfBothMetaPagesOrOfOneInABackupIsRefused() {
+        byte[] backup = sample.backup();
+        backup[64]++;
+        assertDamaged(backup, "the checksum does not match");
+        backup[PAGE + 64]++;
+        assertDamaged(backup, "no meta page is valid");
+    }
+
     /** Only a cut that removes exactly the checksum leaves a valid file. */
     @Test
     void everyCutIsRefused() {
