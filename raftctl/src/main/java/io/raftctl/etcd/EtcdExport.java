@@ -33,6 +33,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         KeyComparison comparison = compare("Checking", before, item -> {}, (original, copy) -> {});
         Set<Long> leases = new HashSet<>(comparison.leases);
         leases.addAll(allLeases ? source.leases() : Set.of());
+        boolean unprotected = source.isProtected() && !before.isProtected();
         boolean compacted = true;
         if (!dryRun) {
             checkNotNew(comparison);
@@ -53,10 +54,10 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         return new ExportReport(
                 dryRun,
                 source.revision(),
-                source.latestRevision(),
+                LatestRevision.ofRaftd(source),
                 comparison,
                 leases.size(),
-                source.isProtected() && !before.isProtected(),
+                unprotected,
                 compacted);
     }
 

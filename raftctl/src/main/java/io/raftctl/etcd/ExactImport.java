@@ -58,7 +58,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
                 dryRun,
                 dryRun ? 0 : source.count(),
                 source.revision(),
-                origin.latestRevision(),
+                LatestRevision.ofEtcd(origin, source.revision()),
                 dryRun ? comparison : comparison.afterReplacing(),
                 new ImportReport.Method(true, revision, leases.size(), accounts, notes));
     }

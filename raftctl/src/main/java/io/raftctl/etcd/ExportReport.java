@@ -12,7 +12,7 @@ import java.util.List;
  * The result that {@code raftctl export etcd} prints.
  *
  * @param revision the revision of raftd at which the keys were read
- * @param latestRevision raftd's revision after the export
+ * @param latest raftd's revision after the export
  * @param before how both sides compared before the export
  * @param unprotected whether raftd protects the keys, and etcd does not
  * @param compacted false if a watcher can still resume in etcd's own history
@@ -20,7 +20,7 @@ import java.util.List;
 record ExportReport(
         boolean dryRun,
         long revision,
-        long latestRevision,
+        LatestRevision latest,
         KeyComparison before,
         int leases,
         boolean unprotected,
@@ -63,10 +63,7 @@ record ExportReport(
                     + " authentication off");
             notes.add("  next: add the users and roles with etcdctl, then: etcdctl auth enable");
         }
-        if (latestRevision != revision) {
-            notes.add("warning: raftd has changed, and is now at revision " + latestRevision);
-            notes.add("  next: if raftd's clients still run, stop them and export again");
-        }
+        notes.addAll(latest.warnings());
         return notes;
     }
 
@@ -76,7 +73,7 @@ record ExportReport(
                 .put("written", written())
                 .put("deleted", deleted())
                 .put("revision", revision)
-                .put("latestRevision", latestRevision)
+                .put("latestRevision", latest.revision())
                 .put("leases", leases)
                 .put("equal", before.equal())
                 .put("different", before.different.count())

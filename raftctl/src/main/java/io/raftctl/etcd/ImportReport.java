@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * and how the keys of the two systems compare.
  *
  * @param revision the etcd revision at which the keys were read
- * @param latestRevision etcd's revision after the comparison
+ * @param latest etcd's revision after the comparison
  */
 record ImportReport(
         boolean dryRun,
         long written,
         long revision,
-        long latestRevision,
+        LatestRevision latest,
         KeyComparison comparison,
         Method method)
         implements Document {
@@ -69,10 +69,7 @@ record ImportReport(
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }
         notes.addAll(method.notes);
-        if (latestRevision != revision) {
-            notes.add("warning: etcd has changed, and is now at revision " + latestRevision);
-            notes.add("  next: if etcd's clients still run, stop them and import again");
-        }
+        notes.addAll(latest.warnings());
         return notes;
     }
 
@@ -83,7 +80,7 @@ record ImportReport(
         json.put("dryRun", dryRun)
                 .put("written", written)
                 .put("etcdRevision", revision)
-                .put("etcdLatestRevision", latestRevision)
+                .put("etcdLatestRevision", latest.revision())
                 .put("leases", method.leases)
                 .put("equal", comparison.equal())
                 .put("different", comparison.different.count())

@@ -7,6 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
         try {
             long checked = target.revision();
             KeyComparison comparison = compare("Checking", target::checkSize);
+            List<String> usersLeftOut = usersLeftOut();
             List<String> notes = new ArrayList<>();
             if (!comparison.isComplete()) {
                 notes.add("The keys get new revisions and versions, because " + reason);
@@ -34,7 +36,9 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                                     "Overwrite " + comparison.different + " in raftd?",
                                     comparison.lines().toArray(String[]::new));
                 }
-                usersLeftOut().forEach(globals::say);
+                // etcd may have gone during the question. That must fail before the first change.
+                source.latestRevision();
+                usersLeftOut.forEach(globals::say);
                 comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
                 if (checked < source.revision()) {
                     notes.addAll(raiseRevision(checked));
@@ -46,13 +50,13 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                 notes.addAll(raiseRevision(checked));
             }
             if (target.written() == 0) {
-                notes.addAll(usersLeftOut());
+                notes.addAll(usersLeftOut);
             }
             return new ImportReport(
                     dryRun,
                     target.written(),
                     source.revision(),
-                    source.latestRevision(),
+                    LatestRevision.ofEtcd(source, source.revision()),
                     comparison,
                     new ImportReport.Method(
                             false, target.revision(), comparison.leases.size(), null, notes));
