@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyTally;
@@ -12,10 +13,17 @@ import io.raftd.etcd.wire.StoredUser;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.KeyPermission;
+import io.raftd.protocol.wire.KeyPermission.Type;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.text.Phrases;
 
-/** Translates the users and roles that etcd stores. */
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Translates the users and roles that etcd stores, and compares them with raftd's. */
 final class EtcdAccounts {
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
@@ -63,10 +71,64 @@ final class EtcdAccounts {
         } catch (IllegalArgumentException e) {
             throw new Failure(
                             ErrorCode.INVALID,
-                            "etcd's " + kind + " " + KeyTally.quote(ByteString.copyFromUtf8(name))
-                                    + ": " + e.getMessage())
+                            "etcd's " + kind + " " + quote(name) + ": " + e.getMessage())
                     .withNext("replace that " + kind + " in etcd, or leave all out with --merge");
         }
+    }
+
+    /** Returns whether an exact import takes etcd's users and roles, or else keeps raftd's. */
+    static boolean replaces(AccountList etcd, AccountList raftd) {
+        return !isEmpty(etcd) && (etcd.getEnabled() || !raftd.getEnabled());
+    }
+
+    /** Names the users, roles and grants that only raftd has. */
+    static List<String> surplus(AccountList etcd, AccountList raftd) {
+        Map<Message, String> surplus = parts(raftd);
+        surplus.keySet().removeAll(parts(etcd).keySet());
+        return surplus.values().stream().distinct().toList();
+    }
+
+    /** Splits accounts into single users, roles and grants, each with its description. */
+    private static Map<Message, String> parts(AccountList accounts) {
+        Map<Message, String> parts = new LinkedHashMap<>();
+        for (AccountList.User user : accounts.getUsersList()) {
+            var bare = AccountList.User.newBuilder().setName(user.getName()).build();
+            String name = "the user " + quote(user.getName());
+            parts.put(bare, name);
+            for (String role : user.getRolesList()) {
+                parts.put(
+                        bare.toBuilder().addRoles(role).build(),
+                        "the role " + quote(role) + " of " + name);
+            }
+        }
+        for (AccountList.Role role : accounts.getRolesList()) {
+            var bare = AccountList.Role.newBuilder().setName(role.getName()).build();
+            String name = "the role " + quote(role.getName());
+            parts.put(bare, name);
+            for (KeyPermission each : role.getPermissionsList()) {
+                for (KeyPermission right : rights(each)) {
+                    parts.put(
+                            bare.toBuilder().addPermissions(right).build(),
+                            "a permission of " + name);
+                }
+            }
+        }
+        return parts;
+    }
+
+    /** Splits a permission into reading and writing, and spells its range as raftd does. */
+    private static List<KeyPermission> rights(KeyPermission permission) {
+        KeySpan keys = Txns.span(Txns.range(permission.getKeys()));
+        return Stream.of(Type.READ, Type.WRITE)
+                .filter(type ->
+                        permission.getType() == type || permission.getType() == Type.READWRITE)
+                .map(type ->
+                        KeyPermission.newBuilder().setType(type).setKeys(keys).build())
+                .toList();
+    }
+
+    private static String quote(String name) {
+        return KeyTally.quote(ByteString.copyFromUtf8(name));
     }
 
     static boolean isEmpty(AccountList accounts) {

@@ -240,21 +240,20 @@ final class EtcdSnapshot implements KeySource {
         });
     }
 
-    /** Returns whether there are no such keys, or one of them has the same origin here. */
-    boolean continues(KeyCursor<KeyValue> imported) {
-        boolean none = imported.peek() == null;
+    /** Returns whether the history that is not compacted has this very change. */
+    boolean hasChange(KeyValue change) {
+        boolean[] found = {false};
         try {
-            while (imported.peek() != null) {
-                KeyValue old = imported.advance();
-                Extent place = index.get(old.getKey().toByteArray());
-                if (place != null && item(place).getCreateRevision() == old.getCreateRevision()) {
-                    return true;
+            file.reopened().forEach("key", (key, value, place) -> {
+                if (revision(ByteBuffer.wrap(key), place) == change.getModRevision()) {
+                    found[0] |= EtcdSource.item(parse(KeyValuePair.parser(), value, place))
+                            .equals(change);
                 }
-            }
+            });
         } catch (IOException e) {
             throw unreadable(name, e);
         }
-        return none;
+        return found[0];
     }
 
     /** In etcd, a key whose lease is missing never expires. */

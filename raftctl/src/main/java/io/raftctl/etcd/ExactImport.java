@@ -34,7 +34,8 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         leases.forEach(totals::add);
         KeyComparison comparison = check(totals);
         AccountList present = target.accounts();
-        AccountList accounts = replacement(present);
+        AccountList accounts =
+                EtcdAccounts.replaces(source.accounts(), present) ? source.accounts() : null;
         if (accounts != null) {
             EtcdAccounts.check(accounts);
         }
@@ -72,14 +73,6 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         }
     }
 
-    /** Returns the users and roles to import, or null if raftd is to keep its own. */
-    private @Nullable AccountList replacement(AccountList present) {
-        AccountList theirs = source.accounts();
-        return EtcdAccounts.isEmpty(theirs) || present.getEnabled() && !theirs.getEnabled()
-                ? null
-                : theirs;
-    }
-
     private void confirm(KeyComparison comparison, AccountList replaced) {
         List<String> lost = new ArrayList<>();
         if (comparison.different.count() + comparison.onlyInTarget.count() > 0) {
@@ -109,7 +102,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
             return steps.commit(Request.newBuilder(), commit, cause -> unknown(cause, accounts));
         } catch (Failure e) {
             throw e.code() == ErrorCode.COMPARE_FAILED
-                    ? e.withNext("import into a new cluster, or run this command again to merge")
+                    ? e.withNext("import into a new cluster, or add --merge to merge")
                     : e;
         }
     }

@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import io.raftctl.backup.RestoreSteps;
 import io.raftctl.cli.Failure;
@@ -8,6 +9,7 @@ import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.etcd.ImportTarget.Readiness;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftd.client.ClusterClient;
@@ -24,6 +26,10 @@ import picocli.CommandLine.Model.CommandSpec;
  * can, and otherwise by a merge.
  */
 final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
+    private static final String START_ANEW =
+            "import into a new cluster, with empty data directories";
+    private static final String AS_ROOT = "give a --user with the role root, or a backup in --file";
+
     private final EtcdOptions options = new EtcdOptions("import");
     private @Nullable Path file;
     private String prefix = "";
@@ -40,7 +46,9 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         + " for confirmation before it replaces anything. Stop the writes to etcd"
                         + " first, because later ones are not copied. --endpoints, --cacert,"
                         + " --cert, --key and --user refer to etcd. --to, --tls and --context"
-                        + " refer to raftd.");
+                        + " refer to raftd.",
+                "Exit code 6: a merge would keep keys or users of an earlier import that etcd no"
+                        + " longer has. --merge accepts that.");
         syntax.option("--file")
                 .label("FILE")
                 .about("read a backup of etcd, or its member/snap/db; - is stdin")
@@ -50,7 +58,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 .about("merge only the keys with this prefix")
                 .takes(String.class, text -> prefix = text);
         syntax.option("--merge")
-                .about("merge, even if an exact copy is possible")
+                .about("always merge, and keep all that only raftd has")
                 .flag(on -> merge = on);
         syntax.option("--dry-run").about("only compare both sides").flag(on -> dryRun = on);
         syntax.examples(
@@ -83,17 +91,21 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 ClusterClient client = globals().clients().create(EtcdOptions.TIMEOUT);
                 ImportTarget target = new ImportTarget(client, range())) {
             EtcdSource source = new EtcdSource(etcd, range());
-            String obstacle = obstacle(target);
-            if (obstacle == null) {
-                try (FileChannel copy =
-                        RewindableFile.temporary(SnapshotDownload.NAME, scratch())) {
-                    obstacle = new SnapshotDownload(globals(), scratch(), copy).from(etcd);
-                    if (obstacle == null) {
-                        return exactly(read(SnapshotDownload.NAME, copy), source, client, target);
-                    }
-                }
+            Readiness raftd = readiness(target);
+            if (raftd.obstacle() != null && raftd.importedAt() == 0) {
+                return merge(source, target, raftd.obstacle());
             }
-            return new MergingImport(globals(), source, target, obstacle).run(dryRun);
+            try (FileChannel copy = RewindableFile.temporary(SnapshotDownload.NAME, scratch())) {
+                String refusal = new SnapshotDownload(globals(), scratch(), copy).from(etcd);
+                if (refusal == null) {
+                    return fromSnapshot(
+                            read(SnapshotDownload.NAME, copy), source, client, target, raftd);
+                }
+                String reason = requireNonNullElse(raftd.obstacle(), refusal);
+                new EarlierImport(globals(), source, target, raftd.importedAt())
+                        .checkMerge(reason, raftd.obstacle() == null ? AS_ROOT : START_ANEW);
+                return merge(source, target, reason);
+            }
         }
     }
 
@@ -118,22 +130,20 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                                 + " of etcd it may lack the last writes");
             }
             if (snapshot.lacksMetaPage()) {
-                globals().say("warning: one of the two meta pages of " + input.name()
-                        + " is damaged; the other has revision " + snapshot.revision());
+                globals()
+                        .say("warning: one of the two meta pages of " + input.name()
+                                + " is damaged; the other has revision " + snapshot.revision());
             }
-            String obstacle = obstacle(target);
-            return obstacle == null
-                    ? exactly(snapshot, snapshot, client, target)
-                    : new MergingImport(globals(), snapshot, target, obstacle).run(dryRun);
+            return fromSnapshot(snapshot, snapshot, client, target, readiness(target));
         }
     }
 
-    /** Returns why the import has to merge, or null. */
-    private @Nullable String obstacle(ImportTarget target) {
+    /** Asks raftd, unless the operator wants a merge, to which no earlier import matters. */
+    private Readiness readiness(ImportTarget target) {
         if (merge || !prefix.isEmpty()) {
-            return merge ? "of --merge" : "of --prefix";
+            return new Readiness(merge ? "of --merge" : "of --prefix", 0);
         }
-        return target.obstacleToImport();
+        return target.readiness();
     }
 
     private EtcdSnapshot read(String name, FileChannel channel) {
@@ -142,15 +152,28 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         }
     }
 
-    private ImportReport exactly(
-            EtcdSnapshot snapshot, KeySource origin, ClusterClient client, ImportTarget target) {
-        if (!snapshot.continues(target.keys())) {
-            String reason = "raftd has the import of another etcd";
-            return new MergingImport(globals(), origin, target, reason).run(dryRun);
+    /** Imports exactly if it can. {@code origin} is the snapshot, or the etcd that sent it. */
+    private ImportReport fromSnapshot(
+            EtcdSnapshot snapshot,
+            KeySource origin,
+            ClusterClient client,
+            ImportTarget target,
+            Readiness raftd) {
+        EarlierImport earlier = new EarlierImport(globals(), snapshot, target, raftd.importedAt());
+        if (raftd.obstacle() != null) {
+            earlier.checkMerge(raftd.obstacle(), START_ANEW);
+            return merge(origin, target, raftd.obstacle());
+        }
+        if (earlier.isFromAnotherEtcd()) {
+            return merge(origin, target, "raftd has the import of another etcd");
         }
         RestoreSteps steps =
                 RestoreSteps.ofImport(globals(), client, globals().timeout(EtcdOptions.TIMEOUT));
         return new ExactImport(globals(), snapshot, target, steps).run(origin, dryRun);
+    }
+
+    private ImportReport merge(KeySource source, ImportTarget target, String reason) {
+        return new MergingImport(globals(), source, target, reason).run(dryRun);
     }
 
     private KeyRange range() {

@@ -77,23 +77,39 @@ final class ImportTarget implements AutoCloseable {
         return raftd.accounts();
     }
 
-    /** Returns why raftd takes no exact import, or null if it takes one. Changes nothing. */
-    @Nullable
-    String obstacleToImport() {
-        return obstacle(Restore.newBuilder().setCheckImport(Restore.Check.getDefaultInstance()));
+    /**
+     * What raftd says about an exact import.
+     *
+     * @param obstacle why it takes none, or null if it takes one
+     * @param importedAt the revision up to which its keys come from an earlier one, or 0
+     */
+    record Readiness(@Nullable String obstacle, long importedAt) {}
+
+    /** Asks whether raftd takes an exact import. Changes nothing. */
+    Readiness readiness() {
+        Outcome outcome =
+                attempt(Restore.newBuilder().setCheckImport(Restore.Check.getDefaultInstance()));
+        return new Readiness(
+                obstacle(outcome),
+                outcome.ok()
+                        ? outcome.response().getWritten().getRevision()
+                        : outcome.response().getRejection().getImportedRevision());
     }
 
     /** Raises raftd's revision. Returns why that is not possible, or null if it is done. */
     @Nullable
     String advance(long revision) {
-        return obstacle(Restore.newBuilder()
-                .setAdvance(Restore.Advance.newBuilder().setRevision(revision)));
+        return obstacle(attempt(Restore.newBuilder()
+                .setAdvance(Restore.Advance.newBuilder().setRevision(revision))));
     }
 
-    private @Nullable String obstacle(Restore.Builder step) {
+    private Outcome attempt(Restore.Builder step) {
         // An older node reads the id before it finds that it does not know the step.
         step.setId(Uuids.bytes(UUID.randomUUID()));
-        Outcome outcome = raftd.attempt(Request.newBuilder().setRestore(step));
+        return raftd.attempt(Request.newBuilder().setRestore(step));
+    }
+
+    private static @Nullable String obstacle(Outcome outcome) {
         return switch (outcome.code()) {
             case OK -> null;
             case COMPARE_FAILED -> "clients have written to raftd";
@@ -177,7 +193,9 @@ final class ImportTarget implements AutoCloseable {
                 .setTarget(Txn.Compare.Target.MOD_REVISION)
                 .setRelation(Txn.Compare.Relation.LESS)
                 .setNumber(checked + 1);
-        Txn.Builder txn = Txn.newBuilder().addCompares(unchanged).addThen(Txn.Op.newBuilder().setPut(put));
+        Txn.Builder txn = Txn.newBuilder()
+                .addCompares(unchanged)
+                .addThen(Txn.Op.newBuilder().setPut(put));
         return Txn.Op.newBuilder().setTxn(txn).build();
     }
 
@@ -190,7 +208,8 @@ final class ImportTarget implements AutoCloseable {
         Outcome outcome = call(WideTxn.of(puts));
         if (outcome.code() == ErrorCode.TOO_LARGE) {
             throw Failure.of(outcome)
-                    .withMessage("raftd refuses the write at the key " + key(puts.get(0)) + " as too large")
+                    .withMessage("raftd refuses the write at the key " + key(puts.get(0))
+                            + " as too large")
                     .withNext("restart the nodes with a larger --max-request");
         }
         if (outcome.code() == ErrorCode.STATE_FULL) {

@@ -73,7 +73,8 @@ public final class BoltFile {
         this.channel = channel;
         size = channel.size();
         metas = validMetas();
-        if (metas.isEmpty() && (size < START_BYTES || !startsLike(read(0, START_BYTES).array()))) {
+        if (metas.isEmpty()
+                && (size < START_BYTES || !startsLike(read(0, START_BYTES).array()))) {
             throw new DamageException(
                     name + (size == 0 ? " is empty" : " is not a backup of etcd"),
                     List.of(),
@@ -82,7 +83,8 @@ public final class BoltFile {
         }
         meta = metas.stream()
                 .max(Comparator.comparingLong(Meta::transaction))
-                .orElseThrow(() -> damaged(0, size < META ? "the file is cut off" : "no meta page is valid"));
+                .orElseThrow(() ->
+                        damaged(0, size < META ? "the file is cut off" : "no meta page is valid"));
         if (meta.pages > size / meta.pageSize || size % SECTOR != 0 && !hasChecksum()) {
             throw damaged(size, "the file is cut off, or has extra bytes");
         }
@@ -92,6 +94,11 @@ public final class BoltFile {
     public static boolean startsLike(byte[] start) {
         return start.length >= START_BYTES
                 && ByteBuffer.wrap(start).order(ByteOrder.LITTLE_ENDIAN).getInt(HEADER) == MAGIC;
+    }
+
+    /** Returns a reader that can visit the buckets once more. */
+    public BoltFile reopened() throws IOException {
+        return new BoltFile(name, channel);
     }
 
     public long size() {
@@ -132,8 +139,8 @@ public final class BoltFile {
     }
 
     /**
-     * Returns the valid meta pages. A crash may spoil either, and bbolt then uses the other. Without
-     * the first one, the page size is unknown, so each possible size is tried.
+     * Returns the valid meta pages. A crash may spoil either, and bbolt then uses the other.
+     * Without the first one, the page size is unknown, so each possible size is tried.
      */
     private List<Meta> validMetas() throws IOException {
         Meta first = meta(0);

@@ -306,6 +306,56 @@ class ImportEtcdIT {
         }
     }
 
+    private static SampleDatabase rehearsal() {
+        return new SampleDatabase(1).put("kept", "1", 0).put("old", "1", 0).user("root", "root");
+    }
+
+    private static SampleDatabase withShop(SampleDatabase etcd) {
+        return etcd.user("ann", "shop").role("shop", "", "b", "k", "", "m", "m\0", "x", "\0");
+    }
+
+    @Test
+    void mergesOnlyOnRequestIfThatKeepsWhatEtcdHasDropped() throws Exception {
+        try (GrpcClient raftd = connect(daemons)) {
+            assertThat(importFile(withShop(rehearsal()).backup(), "").exit()).isZero();
+            put(raftd, bytes("mine"), ByteString.EMPTY, 0);
+            RangeResponse before = all(raftd);
+
+            SampleDatabase later = withShop(rehearsal()).delete("old").put("new", "1", 0);
+            Map<String, SampleDatabase> drops = Map.of(
+                    "1 key ('old')", later,
+                    "2 keys ('kept' and 'old')",
+                            withShop(rehearsal()).delete("old").delete("kept"),
+                    "the user 'ann'", rehearsal(),
+                    "the role 'shop' of", withShop(rehearsal()).user("ann", "root"),
+                    "a permission of", withShop(rehearsal()).role("shop", "k", ""));
+            for (var drop : drops.entrySet()) {
+                Ended ended = importFile(drop.getValue().backup(), "--yes");
+                assertFailed(ended, 6, drop.getKey(), "--merge", "a new cluster");
+            }
+            assertFailed(importFile(later.backup(), "--dry-run"), 6, "'old'");
+            assertThat(all(raftd)).isEqualTo(before);
+
+            for (Ended merged : List.of(
+                    importFile(withShop(rehearsal()).put("added", "", 0).backup(), ""),
+                    importFile(new SampleDatabase(1).put("foreign", "", 0).backup(), ""),
+                    importFile(later.backup(), "--merge"))) {
+                assertThat(merged.out()).as(merged.err()).startsWith("Imported 1 key");
+            }
+            assertThat(contents(raftd)).hasSize(6);
+        }
+    }
+
+    @Test
+    void replacesARehearsalOfWhichEtcdHasDeletedEveryKey() throws Exception {
+        try (GrpcClient raftd = connect(daemons)) {
+            SampleDatabase etcd = rehearsal();
+            assertThat(importFile(etcd.backup(), "").exit()).isZero();
+            importFile(etcd.delete("old").delete("kept").put("new", "", 0).backup(), "--yes");
+            assertThat(all(raftd).getKvsList()).isEqualTo(etcd.keys());
+        }
+    }
+
     @Test
     void exportsToAStoreWithAHigherRevision() throws Exception {
         try (GrpcClient raftd = connect(daemons);

@@ -354,7 +354,8 @@ public final class KeyValueStore implements StateMachine {
     }
 
     public StoreReader reader() {
-        return new StoreReader(keys, this::viewBytes, restores.isWrittenTo());
+        return new StoreReader(
+                keys, this::viewBytes, restores.isWrittenTo(), restores.importedAt());
     }
 
     @Override

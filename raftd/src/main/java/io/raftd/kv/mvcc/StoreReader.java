@@ -21,8 +21,10 @@ public final class StoreReader implements StateMachine.Answer {
     private final KeySpace live;
     private final LongSupplier viewBytes;
     private final boolean writtenTo;
+    private final long importedAt;
 
-    public StoreReader(KeySpace live, LongSupplier viewBytes, boolean writtenTo) {
+    public StoreReader(KeySpace live, LongSupplier viewBytes, boolean writtenTo, long importedAt) {
+        this.importedAt = importedAt;
         this.writtenTo = writtenTo;
         keys = live.visible();
         this.live = live;
@@ -36,6 +38,11 @@ public final class StoreReader implements StateMachine.Answer {
     /** Returns whether a client has changed a key, so that the store takes no import. */
     public boolean isWrittenTo() {
         return writtenTo;
+    }
+
+    /** Returns the revision up to which all keys come from the last import, or 0. */
+    public long importedAt() {
+        return importedAt;
     }
 
     /** Returns the oldest revision at which a watch can start. */

@@ -46,10 +46,13 @@ public final class RestoreRequests {
     }
 
     private static ClientResponse checkImport(StoreReader store) {
-        return ClientResponse.written(
-                store.isWrittenTo()
-                        ? new Declined(Declined.Cause.WRITTEN_TO, store.revision())
-                        : new CommandResult.Written(store.revision(), false, 0));
+        if (!store.isWrittenTo()) {
+            return ClientResponse.written(new CommandResult.Written(store.revision(), false, 0));
+        }
+        ClientResponse refusal =
+                ClientResponse.written(new Declined(Declined.Cause.WRITTEN_TO, store.revision()));
+        refusal.header().getRejectionBuilder().setImportedRevision(store.importedAt());
+        return refusal;
     }
 
     private static Command step(io.raftd.protocol.wire.Restore wire, byte[] body) {
