@@ -3,6 +3,7 @@ package io.raftctl.etcd;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.Protection;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.AccountList;
@@ -36,21 +37,11 @@ record RaftdCalls(ClusterClient client) {
     }
 
     AccountList accounts() {
-        return call(readAccounts()).getAccounts();
+        return call(Request.newBuilder().setAuthRead(AuthRead.getDefaultInstance()))
+                .getAccounts();
     }
 
-    /** Returns whether the cluster has authentication on, or at least limits this caller. */
     boolean isProtected() {
-        Outcome outcome = attempt(readAccounts());
-        return switch (outcome.code()) {
-            case DENIED -> true;
-            // A release without users does not know the request.
-            case INVALID -> false;
-            default -> Failure.check(outcome).response().getAccounts().getEnabled();
-        };
-    }
-
-    private static Request.Builder readAccounts() {
-        return Request.newBuilder().setAuthRead(AuthRead.getDefaultInstance());
+        return Protection.isOn(this::attempt);
     }
 }

@@ -45,6 +45,7 @@ public final class SnapshotFile {
      *     since the epoch
      * @param keys the number of keys
      * @param sessions the number of client sessions
+     * @param authentication whether authentication is on
      * @param revision the store's revision
      * @param checksum the SHA-256 of the whole file, in hexadecimal
      * @param version the version of the file format
@@ -58,6 +59,9 @@ public final class SnapshotFile {
             long timeMs,
             long keys,
             long sessions,
+            int users,
+            int roles,
+            boolean authentication,
             long revision,
             long stateBytes,
             long fileBytes,
@@ -200,6 +204,9 @@ public final class SnapshotFile {
                 snapshot.point().wallTimeMs(),
                 summary.items(),
                 summary.sessions(),
+                state.accounts().users().size(),
+                state.accounts().roles().size(),
+                state.accounts().isEnabled(),
                 summary.revision(),
                 reader.stateBytes(),
                 snapshot.bytes(),

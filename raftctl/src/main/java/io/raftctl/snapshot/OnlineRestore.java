@@ -61,9 +61,11 @@ final class OnlineRestore {
                             plan.consequences().toArray(String[]::new));
             long revision = restore(probe, source, plan.revisionBefore());
             globals.invocation().changed();
+            plan.accounts().lines().forEach(globals::say);
             return new RestoreDocument(
                     plan.file(),
                     source,
+                    plan.accounts(),
                     plan.clusterId(),
                     plan.keysBefore(),
                     plan.revisionBefore(),
@@ -81,7 +83,13 @@ final class OnlineRestore {
         Scan any = Scan.newBuilder().setLimit(1).build();
         Page now = Failure.check(probe.client().scan(any)).response().getPage();
         return new RestoreDocument(
-                file, source, cluster.toString(), now.getKeys(), now.getRevision(), null);
+                file,
+                source,
+                SkippedAccounts.of(source.contents(), probe.client()),
+                cluster.toString(),
+                now.getKeys(),
+                now.getRevision(),
+                null);
     }
 
     private ClusterView view(ClusterProbe probe) {

@@ -54,6 +54,7 @@ final class PrefixRestore {
     private final RestoreSource source;
     private final String prefix;
     private final KeyRange range;
+    private final SkippedAccounts accounts;
     private long writes;
     private long changesWritten;
     private @Nullable Long revision;
@@ -70,6 +71,7 @@ final class PrefixRestore {
         this.source = source;
         this.prefix = prefix;
         this.range = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
+        this.accounts = SkippedAccounts.of(source.contents(), client);
     }
 
     void run(boolean dryRun) {
@@ -202,6 +204,7 @@ final class PrefixRestore {
                 .array("skipped", comparison.skipped.first(), PrefixRestore::key)
                 .put("keptKeys", comparison.kept.count())
                 .array("kept", comparison.kept.first(), PrefixRestore::key);
+        accounts.json(json);
     }
 
     private static void key(Json json, ByteString key) {
@@ -312,6 +315,9 @@ final class PrefixRestore {
             }
             if (kept.count() > 0) {
                 lines.add("Not touched, because expiring in the cluster: " + kept);
+            }
+            if (accounts.unprotected()) {
+                lines.addAll(accounts.lines());
             }
             return lines;
         }

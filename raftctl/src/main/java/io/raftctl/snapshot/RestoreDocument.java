@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 record RestoreDocument(
         InputFile file,
         RestoreSource source,
+        SkippedAccounts accounts,
         String clusterId,
         long keysBefore,
         long revisionBefore,
@@ -49,6 +50,7 @@ record RestoreDocument(
             lines.add(file.name() + " is from another cluster: "
                     + contents.clusterId().substring(0, 8));
         }
+        lines.addAll(accounts.lines());
         return lines;
     }
 
@@ -85,5 +87,6 @@ record RestoreDocument(
                 .put("keysBefore", keysBefore)
                 .put("revisionBefore", revisionBefore)
                 .put("revision", revision);
+        accounts.json(json);
     }
 }

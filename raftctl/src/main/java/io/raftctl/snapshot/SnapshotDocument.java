@@ -41,6 +41,9 @@ record SnapshotDocument(String file, Contents contents) implements Document {
                         new Field("read-lease", lease(c.leaseMs())),
                         new Field("keys", c.keys()),
                         new Field("sessions", c.sessions()),
+                        new Field("users", c.users()),
+                        new Field("roles", c.roles()),
+                        new Field("auth", c.authentication() ? "on" : "off"),
                         new Field("revision", c.revision()),
                         new Field("state", Text.size(c.stateBytes())),
                         new Field("size", Text.size(c.fileBytes())),
@@ -86,6 +89,9 @@ record SnapshotDocument(String file, Contents contents) implements Document {
                 .put("leaseMs", contents.leaseMs())
                 .put("keys", contents.keys())
                 .put("sessions", contents.sessions())
+                .put("users", contents.users())
+                .put("roles", contents.roles())
+                .put("authentication", contents.authentication())
                 .put("revision", contents.revision())
                 .put("stateBytes", contents.stateBytes())
                 .put("fileBytes", contents.fileBytes())

@@ -38,7 +38,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "All keys change in one write, on all nodes. Until that write, nothing changes.",
                 "The store's revision (its counter of changes) keeps growing and is not"
                         + " reset to the file's revision. The restore does not change the"
-                        + " members or the client sessions. It also does not change the"
+                        + " members, users, roles or client sessions. It also does not change the"
                         + " cluster's clock, which determines when sessions expire.",
                 "The file's expiring keys, such as locks, are not restored. The cluster's"
                         + " current expiring keys stay in place. The history of earlier changes"
@@ -52,7 +52,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
-                "That cluster has a new id, one voter, and the file's keys and sessions.",
+                "That cluster has a new id, one voter, and the file's keys, users and sessions.",
                 "Its history is empty, and each expiring key starts again with its full"
                         + " time to live. Its revision is the file's revision plus"
                         + " 1,000,000,000. Lock tokens (RAFTCTL_LOCK_TOKEN) are revisions, so"

@@ -97,7 +97,10 @@ class SnapshotRestoreCommandTest {
                         "stateBytes",
                         "keysBefore",
                         "revisionBefore",
-                        "revision");
+                        "revision",
+                        "skippedUsers",
+                        "skippedRoles",
+                        "unprotected");
         assertThat(done.get("dryRun").getAsBoolean()).isFalse();
         assertThat(done.get("keys").getAsLong()).isEqualTo(3);
         assertThat(done.get("keysBefore").getAsLong()).isEqualTo(7);

@@ -240,6 +240,7 @@ class SnapshotTest {
                         + "\"address\":\"127.0.0.1:7001\",\"diskId\":\"" + new UUID(3, 3) + "\","
                         + "\"voter\":true,\"learner\":false}],\"leaseMs\":null,"
                         + "\"keys\":3,\"sessions\":1,"
+                        + "\"users\":0,\"roles\":0,\"authentication\":false,"
                         + "\"revision\":3,\"stateBytes\":")
                 .endsWith(",\"fileBytes\":" + SAMPLE.bytes().length + ",\"checksum\":\""
                         + SAMPLE.info().getDigest() + "\","

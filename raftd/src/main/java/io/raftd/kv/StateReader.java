@@ -94,6 +94,7 @@ public final class StateReader {
 
     private byte format;
     private boolean extended;
+    private Accounts accounts = Accounts.NONE;
     private long clusterTimeMs;
     private @Nullable Restored restored;
     /** The store's revision, relative to the last restore. */
@@ -120,6 +121,11 @@ public final class StateReader {
         StateReader reader = new StateReader(in, (key, cell) -> {});
         reader.begin();
         return reader;
+    }
+
+    /** Returns the users and roles. Call this after {@link #end}. */
+    public Accounts accounts() {
+        return accounts;
     }
 
     /** Returns the store's revision. */
@@ -208,7 +214,6 @@ public final class StateReader {
         if (length < 0 || length > Accounts.MAX_BYTES) {
             throw in.refusal("accounts of " + length + " bytes are not within the limit");
         }
-        Accounts accounts;
         try {
             accounts = AccountsFormat.decode(in.bytes(length));
         } catch (IllegalArgumentException e) {
