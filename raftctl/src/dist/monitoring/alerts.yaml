@@ -30,10 +30,11 @@ groups:
           summary: "{{ $labels.instance }} has no leader"
           description: "next: raftctl doctor"
 
+      # A minute may hold only one sample, so the last two samples must be equal as well.
       - alert: RaftdStalled
         expr: |
-          raftd_last_index > raftd_applied_index and changes(raftd_applied_index[1m]) == 0
-          and raftd_is_leader == 1
+          raftd_last_index > raftd_applied_index and raftd_is_leader == 1
+          and idelta(raftd_applied_index[5m]) == 0 unless changes(raftd_applied_index[1m]) > 0
           or max without (code) (raftd_alarm{code="writes_stalled"}) == 1
         for: 1m
         labels:
@@ -84,7 +85,6 @@ groups:
           summary: "One more failed voter stops {{ $labels.job }}"
           description: "next: raftctl status"
 
-      # The limit leaves room for a rolling restart.
       - alert: RaftdDiskStalled
         expr: raftd_alarm{code="disk_stalled"} == 1
         for: 1m
@@ -130,6 +130,7 @@ groups:
           summary: "{{ $labels.instance }} cannot connect to another member"
           description: "next: raftctl doctor"
 
+      # The limit leaves room for a rolling restart.
       - alert: RaftdLeaderChanges
         expr: max by (job) (increase(raftd_leader_changes_total[15m])) > 5
         labels:

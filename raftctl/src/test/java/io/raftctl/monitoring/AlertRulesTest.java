@@ -3,6 +3,7 @@ package io.raftctl.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the Prometheus alert rules against the metrics that {@code AlertFaultsIT} has recorded.
@@ -36,6 +40,57 @@ class AlertRulesTest {
         Promtool.run("", arguments.toArray(String[]::new));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void recordingsHoldAtEachScrapeInterval(ScrapeInterval interval, @TempDir Path directory)
+            throws IOException {
+        try (Stream<Path> files = Files.list(AlertRecording.DIRECTORY)) {
+            for (Path file : files.toList()) {
+                interval.check(Files.readString(file), directory.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void busyLeaderIsStalledOnlyWhileItAppliesNothing(
+            ScrapeInterval interval, @TempDir Path directory) throws IOException {
+        interval.check("""
+            tests:
+              - interval: 1m
+                promql_expr_test:
+                  - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+                    eval_time: 10m
+                  - expr: group(ALERTS{alertname="RaftdStalled",alertstate="firing"})
+                    eval_time: 12m
+                    exp_samples: [{value: 1}]
+                  - expr: ALERTS
+                    eval_time: 15m
+                input_series:
+                  - series: raftd_is_leader
+                    values: 1+0x15
+                  - series: raftd_last_index
+                    values: 8+100x15
+                  - series: raftd_applied_index
+                    values: 0+100x10 1000+0x3 1500
+            """, directory.resolve("test.yaml"));
+    }
+
+    /**
+     * Without a minimum step, Grafana assumes scrapes every 15 s, and takes rates over a minute.
+     */
+    @Test
+    void ratesOfTheDashboardSpanSeveralScrapes() throws IOException {
+        assertThat(dashboardQueries())
+                .filteredOn(query -> query.get("expr").getAsString().contains("rate("))
+                .isNotEmpty()
+                .allSatisfy(query -> {
+                    assertThat(query.get("expr").getAsString()).contains("[$__rate_interval]");
+                    assertThat(query.get("interval")).hasToString("\"1m\"");
+                });
+    }
+
     @Test
     void manualListsEachAlertWithItsCommand() throws IOException {
         assertThat(Files.readAllLines(AlertRules.MANUAL))
@@ -49,14 +104,11 @@ class AlertRulesTest {
     @Test
     void promtoolAcceptsTheQueriesOfTheDashboard(@TempDir Path directory) throws IOException {
         StringBuilder rules = new StringBuilder("groups:\n- name: dashboard\n  rules:\n");
-        String json = Files.readString(AlertRules.DASHBOARD).replace("$__rate_interval", "1m");
         int queries = 0;
-        for (JsonElement panel :
-                JsonParser.parseString(json).getAsJsonObject().getAsJsonArray("panels")) {
-            for (JsonElement target : panel.getAsJsonObject().getAsJsonArray("targets")) {
-                rules.append("  - {record: query%d, expr: %s}\n"
-                        .formatted(queries++, target.getAsJsonObject().get("expr")));
-            }
+        for (JsonObject query : dashboardQueries()) {
+            rules.append("  - {record: query%d, expr: %s}\n"
+                    .formatted(queries++, query.get("expr"))
+                    .replace("$__rate_interval", "4m"));
         }
         assertThat(queries).isPositive();
         Promtool.run(
@@ -64,5 +116,17 @@ class AlertRulesTest {
                 "check",
                 "rules",
                 Files.writeString(directory.resolve("queries.yaml"), rules).toString());
+    }
+
+    private static List<JsonObject> dashboardQueries() throws IOException {
+        return JsonParser.parseString(Files.readString(AlertRules.DASHBOARD))
+                .getAsJsonObject()
+                .getAsJsonArray("panels")
+                .asList()
+                .stream()
+                .flatMap(panel ->
+                        panel.getAsJsonObject().getAsJsonArray("targets").asList().stream())
+                .map(JsonElement::getAsJsonObject)
+                .toList();
     }
 }

@@ -16,7 +16,6 @@ import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,16 +174,15 @@ class HealthAlertsTest {
     /** Checks which alerts fire after the nodes have stayed as they are for 15 minutes. */
     private void check(Nodes nodes, String alerts, String expected) throws IOException {
         StringBuilder test = new StringBuilder("""
-            rule_files: [%s]
             tests:
-              - interval: 30s
+              - interval: 1m
                 promql_expr_test:
                   - expr: group(ALERTS{%s,alertstate="firing"})
-                    eval_time: 15m
+                    eval_time: 14m
                     exp_samples: %s
                 input_series:
-            """.formatted(AlertRules.FILE, alerts, expected));
-        String line = "      - {series: '%s', values: '%s+0x30'}\n";
+            """.formatted(alerts, expected));
+        String line = "      - series: '%s'\n        values: %s+0x14\n";
         for (Status.Builder node : nodes.all) {
             String target = "{job=\"raftd\",instance=\"" + node.getNode() + "\"";
             boolean up = nodes.isUp(node);
@@ -197,8 +195,9 @@ class HealthAlertsTest {
                 });
             }
         }
-        Path file = Files.writeString(directory.resolve("test.yaml"), test);
-        Promtool.run("", "test", "rules", file.toString());
+        for (ScrapeInterval interval : ScrapeInterval.values()) {
+            interval.check(test.toString(), directory.resolve(interval + ".yaml"));
+        }
     }
 
     private Scrape scrape(Status status) {
