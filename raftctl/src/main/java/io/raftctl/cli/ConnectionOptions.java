@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftctl.cli.config.ClusterContext;
 import io.raftd.client.ClusterMemory;
+import io.raftd.client.Login;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.InvalidInputException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ public final class ConnectionOptions {
     private static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(2);
 
     private final Console console;
+    private final Invocation invocation;
     private final Variables variables;
     private final ContextOption contexts;
     private final TlsOptions tls;
@@ -31,6 +33,7 @@ public final class ConnectionOptions {
 
     ConnectionOptions(Console console, Invocation invocation) {
         this.console = console;
+        this.invocation = invocation;
         variables = new Variables(console);
         contexts = new ContextOption(console);
         tls = new TlsOptions(console, invocation, this);
@@ -151,6 +154,14 @@ public final class ConnectionOptions {
 
     public LoginOptions login() {
         return login;
+    }
+
+    /** Returns the login that this command line would have with these {@code --endpoints}. */
+    public @Nullable Login loginAt(String addresses) {
+        ConnectionOptions there = new ConnectionOptions(console, invocation);
+        there.inherit(this);
+        there.endpoints = addresses;
+        return there.login.get();
     }
 
     /** Returns whether {@code --cluster} was given. Ignores {@code RAFTCTL_CLUSTER}. */

@@ -57,7 +57,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         this.playground = playground;
         this.settings = settings;
         this.client = newClient(initialVoters(), TIMEOUT);
-        this.injector = new FaultInjector(playground, TIMEOUT);
+        this.injector = new FaultInjector(playground, TIMEOUT, null);
     }
 
     private static ClusterClient newClient(String endpoints, Duration timeout) {

@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftd.client.Login;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +89,15 @@ public final class DirectoryOption {
     }
 
     FaultInjector injector() {
-        return new FaultInjector(open(), globals.get().timeout(Globals.REQUEST_TIMEOUT));
+        return new FaultInjector(open(), globals.get().timeout(Globals.REQUEST_TIMEOUT), login());
+    }
+
+    /** Returns the user's login for this playground. A new playground needs none. */
+    @Nullable
+    Login login() {
+        return Playground.exists(path())
+                ? globals.get().connection().loginAt(open().endpoints())
+                : null;
     }
 
     NodeLauncher.Settings settings() {

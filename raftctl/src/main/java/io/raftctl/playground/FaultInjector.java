@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.Failure;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Login;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
@@ -12,7 +13,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects network and disk faults into the running nodes of a local cluster, and reports which
@@ -37,15 +38,18 @@ public final class FaultInjector implements Closeable {
         Faults apply(String node, Faults now);
     }
 
-    public FaultInjector(Playground playground, Duration timeout) {
+    public FaultInjector(Playground playground, Duration timeout, @Nullable Login login) {
         this.playground = playground;
-        this.client = new ClusterClient(playground.reach(timeout));
+        this.client = new ClusterClient(playground.reach(timeout, login));
     }
 
-    /** Returns the faults by node id, for nodes that answer and have fault injection enabled. */
+    /**
+     * Returns the faults by node id, for nodes that answer and have fault injection enabled. Fails
+     * if they all deny access.
+     */
     public Map<String, Faults> activeFaults(Duration timeout) {
         Map<String, Faults> found = new HashMap<>();
-        for (NodeReply reply : client.askAll(QUERY, timeout)) {
+        for (NodeReply reply : Failure.checkAdmitted(client.askAll(QUERY, timeout))) {
             Status status = reply.outcome().response().getStatus();
             if (status.hasFaults()) {
                 found.put(status.getNode(), status.getFaults());

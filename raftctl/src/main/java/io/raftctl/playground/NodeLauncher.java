@@ -3,10 +3,10 @@ package io.raftctl.playground;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Login;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the nodes of a local cluster and waits for a leader.
@@ -89,11 +90,15 @@ public final class NodeLauncher {
         this.reaper = NodeReaper.of(playground.dir(), nodes);
     }
 
-    static NodeLauncher start(Playground playground, List<LocalNode> nodes, Settings settings) {
+    static NodeLauncher start(
+            Playground playground,
+            List<LocalNode> nodes,
+            Settings settings,
+            @Nullable Login login) {
         NodeLauncher launcher = new NodeLauncher(playground, nodes, settings);
         Runtime.getRuntime().addShutdownHook(launcher.hook);
         try {
-            launcher.awaitLeader(launcher.startAll());
+            launcher.awaitLeader(launcher.startAll(), login);
             return launcher;
         } catch (RuntimeException e) {
             launcher.stopNow();
@@ -128,10 +133,10 @@ public final class NodeLauncher {
                 + " on 127.0.0.1:" + layout;
     }
 
-    private void awaitLeader(Map<LocalNode, Process> processes) {
+    private void awaitLeader(Map<LocalNode, Process> processes, @Nullable Login login) {
         StartDeadline deadline = new StartDeadline(settings, processes);
 
-        try (ClusterClient client = new ClusterClient(playground.reach(ATTEMPT))) {
+        try (ClusterClient client = new ClusterClient(playground.reach(ATTEMPT, login))) {
             Outcome outcome = client.barrier();
             while (!outcome.ok()) {
                 processes.forEach((node, process) -> {

@@ -8,6 +8,7 @@ import io.raftctl.playground.LocalNode.State;
 import io.raftctl.process.Host;
 import io.raftctl.tls.CaDirectory;
 import io.raftd.client.ClientOptions;
+import io.raftd.client.Login;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
@@ -124,7 +125,7 @@ public final class Playground {
      */
     public static Optional<NodeLauncher> up(
             Path dir, RequestedLayout plan, NodeLauncher.Settings settings) {
-        return up(dir, plan, settings, false);
+        return up(dir, plan, settings, false, null);
     }
 
     /**
@@ -132,7 +133,11 @@ public final class Playground {
      * creates them first.
      */
     static Optional<NodeLauncher> up(
-            Path dir, RequestedLayout plan, NodeLauncher.Settings settings, boolean tls) {
+            Path dir,
+            RequestedLayout plan,
+            NodeLauncher.Settings settings,
+            boolean tls,
+            @Nullable Login login) {
         PortLayout fresh = exists(dir) ? null : plan.choose();
         try {
             Files.createDirectories(dir, PRIVATE);
@@ -172,7 +177,7 @@ public final class Playground {
                                 List.of());
             }
             Files.write(playground.running(), new byte[0]);
-            return Optional.of(NodeLauncher.start(playground, stopped, settings));
+            return Optional.of(NodeLauncher.start(playground, stopped, settings, login));
         });
     }
 
@@ -207,14 +212,15 @@ public final class Playground {
         return Files.exists(ca().path()) ? ca().holder(name) : null;
     }
 
-    /** Returns the options with which a client reaches all nodes as an administrator. */
-    ClientOptions reach(Duration timeout) {
+    /** Returns the options with which a client reaches all nodes. */
+    ClientOptions reach(Duration timeout, @Nullable Login login) {
         Path admin = tlsDirectory(CaDirectory.ADMIN);
         return new ClientOptions(
                 Endpoint.parseList(endpoints()),
                 timeout,
                 timeout,
-                admin == null ? null : TlsOptions.load(TlsFiles.in(admin)));
+                admin == null ? null : TlsOptions.load(TlsFiles.in(admin)),
+                login);
     }
 
     public Path dir() {

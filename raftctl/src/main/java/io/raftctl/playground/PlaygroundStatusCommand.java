@@ -1,9 +1,12 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode.State;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
+import io.raftd.text.Advice;
 
 import java.time.Duration;
 import java.util.Map;
@@ -37,6 +40,11 @@ final class PlaygroundStatusCommand extends Verb implements Callable<Integer> {
         if (playground.nodes().stream().anyMatch(node -> node.state() == State.RUNNING)) {
             try (FaultInjector injector = directory.injector()) {
                 faults = injector.activeFaults(PROBE_TIMEOUT);
+            } catch (Failure e) {
+                if (e.code() != ErrorCode.DENIED) {
+                    throw e;
+                }
+                globals().say("The faults are unknown: " + new Advice(e.problem(), e.next()));
             }
         }
         globals().output().print(new PlaygroundDocument(playground, faults));

@@ -53,8 +53,12 @@ final class UpOptions {
 
     int up(Globals globals, DirectoryOption directory) {
         checkNodes(nodes == null ? DEFAULT_NODES : nodes);
-        Optional<NodeLauncher> launcher =
-                Playground.up(directory.path(), plan(directory.path()), directory.settings(), tls);
+        Optional<NodeLauncher> launcher = Playground.up(
+                directory.path(),
+                plan(directory.path()),
+                directory.settings(),
+                tls,
+                directory.login());
         if (launcher.isEmpty()) {
             globals.output()
                     .print("unchanged", new PlaygroundDocument(directory.open(), null)::json);

@@ -218,4 +218,26 @@ class PlaygroundIT {
             assertThat(dir.resolve("p")).doesNotExist();
         }
     }
+
+    @Test
+    void protectedPlaygroundTakesTheOrdinaryLogin() {
+        assertThat(playground("--detach", "--nodes=1", "--base-port=auto").exit())
+                .isZero();
+        Cli client = new Cli()
+                .with(
+                        "RAFTCTL_ENDPOINTS",
+                        nodes().toList().get(0).get("address").getAsString());
+        assertThat(client.stdin("user add root:top\nauth enable -y\n")
+                        .run("shell")
+                        .exit())
+                .isZero();
+        assertThat(playground("heal").exit()).isEqualTo(8);
+        assertThat(playground("slow", "n1", "--disk=1ms", "--user=root:top").exit())
+                .isZero();
+        assertThat(playground("status").err()).contains("faults are unknown", "--user");
+        assertThat(playground("status", "--user=root:top").out()).contains("disk +1ms");
+        assertThat(playground("down").exit()).isZero();
+        Ended again = playground("--detach", "--user=root:top");
+        assertThat(again.exit()).as(again.err()).isZero();
+    }
 }
