@@ -6,6 +6,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -20,8 +21,10 @@ record ErrorReporter(Globals globals) {
         if (verb.usageMessage().hidden()) {
             return 0;
         }
-        Failure failure =
-                Thread.currentThread().isInterrupted() ? Failure.ofInterrupted(e) : Failure.of(e);
+        Failure failure = Thread.currentThread().isInterrupted()
+                ? Objects.requireNonNullElse(
+                        globals.invocation().interruption(), Failure.ofInterrupted(e))
+                : Failure.of(e);
         if (globals.invocation().hasChanged()) {
             failure = afterChange(failure, e);
         }

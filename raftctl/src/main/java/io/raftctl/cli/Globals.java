@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
+import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -233,6 +234,13 @@ public final class Globals {
         }
     }
 
+    /** Suggests a command that the user may have meant, unless the output is JSON. */
+    public void hint(Step step) {
+        if (!format().isJson()) {
+            say(SuggestedCommands.of(this).address(step).toString());
+        }
+    }
+
     /** Creates a progress reporter for a long operation. */
     public ProgressReporter progress() {
         return reporter(this::clearProgress);
@@ -255,7 +263,11 @@ public final class Globals {
 
     private ProgressReporter reporter(Runnable beforeShowing) {
         boolean terminal = console.isTerminal("STDERR");
-        return new ProgressReporter(
+        ProgressReporter reporter = new ProgressReporter(
                 console.err(), terminal, quiet || !terminal && format().isJson(), beforeShowing);
+        if (terminal) {
+            interruptNotice.watch(reporter, machine());
+        }
+        return reporter;
     }
 }

@@ -3,15 +3,18 @@ package io.raftctl.cli;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * Prints a warning if a signal terminates the process while a modifying request, such as a write,
- * is still unanswered. The user must know that the request may yet take effect.
+ * Has the last word if a signal terminates the process. It erases any progress bar, and says what
+ * may yet take effect, such as an unanswered write.
  */
 final class InterruptNotice {
     private final Map<ClusterClient, Globals> clients = new WeakHashMap<>();
+    private final Set<ProgressReporter> bars = Collections.newSetFromMap(new WeakHashMap<>());
     private boolean installed;
 
     /**
@@ -20,19 +23,41 @@ final class InterruptNotice {
      * printing that warning. The first call installs the shutdown hook.
      */
     synchronized void watch(ClusterClient client, Globals line) {
-        if (!installed) {
-            try {
-                line.machine().addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
-            } catch (IllegalStateException shuttingDown) {
-                throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
-            }
-            installed = true;
+        if (!install(line.machine())) {
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
         }
         clients.put(client, line);
     }
 
-    private synchronized void warnIfPending() {
+    synchronized void watch(ProgressReporter bar, Machine machine) {
+        if (install(machine)) {
+            bars.add(bar);
+        } else {
+            bar.stop();
+        }
+    }
+
+    /** Returns false if it is too late for a hook. */
+    private boolean install(Machine machine) {
+        if (!installed) {
+            try {
+                machine.addShutdownHook(new Thread(this::atExit, "interrupt notice"));
+            } catch (IllegalStateException shuttingDown) {
+                return false;
+            }
+            installed = true;
+        }
+        return true;
+    }
+
+    private synchronized void atExit() {
+        bars.forEach(ProgressReporter::stop);
         for (Map.Entry<ClusterClient, Globals> entry : clients.entrySet()) {
+            Failure interruption = entry.getValue().invocation().interruption();
+            if (interruption != null) {
+                new ErrorReporter(entry.getValue()).report(interruption);
+                return;
+            }
             if (entry.getKey().isChanging()) {
                 new ErrorReporter(entry.getValue())
                         .report(new Failure(

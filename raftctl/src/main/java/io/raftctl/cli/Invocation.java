@@ -22,6 +22,7 @@ public final class Invocation {
     private boolean reported;
     private volatile boolean changed;
     private volatile boolean nestedLineChanged;
+    private volatile @Nullable Failure interruption;
 
     /** {@code origin} is the location of the line in a script, or empty outside scripts. */
     Invocation(
@@ -72,6 +73,18 @@ public final class Invocation {
 
     boolean hasChanged() {
         return changed;
+    }
+
+    /**
+     * Sets the error to report if the verb is interrupted from now on. Null means the usual one.
+     */
+    public void ifInterrupted(@Nullable Failure failure) {
+        interruption = failure;
+    }
+
+    @Nullable
+    Failure interruption() {
+        return interruption;
     }
 
     /** Records that an error message has been printed. */

@@ -23,6 +23,7 @@ public final class ProgressReporter implements Closeable {
     private final Runnable beforeShowing;
     private long nextLineAt = Long.MIN_VALUE;
     private boolean begun;
+    private boolean stopped;
 
     ProgressReporter(PrintStream err, boolean terminal, boolean silent, Runnable beforeShowing) {
         this.beforeShowing = beforeShowing;
@@ -40,6 +41,13 @@ public final class ProgressReporter implements Closeable {
             return;
         }
         beforeShowing.run();
+        draw(done, total, text);
+    }
+
+    private synchronized void draw(long done, long total, String text) {
+        if (stopped) {
+            return;
+        }
         long now = System.nanoTime();
         if (terminal) {
             // A line that wraps cannot be redrawn, so a long description goes without the bar.
@@ -55,9 +63,15 @@ public final class ProgressReporter implements Closeable {
         begun = true;
     }
 
+    /** Erases the bar for good. Any thread may call this. */
+    synchronized void stop() {
+        stopped = true;
+        close();
+    }
+
     /** Erases the bar, so that other output can use the line. */
     @Override
-    public void close() {
+    public synchronized void close() {
         if (begun && terminal) {
             err.print(BACK + CLEAR_REST);
             err.flush();

@@ -75,6 +75,8 @@ final class VerbExecution {
             return new ErrorReporter(globals).report(verb.getCommandSpec(), e);
         } catch (OutOfMemoryError e) {
             return new ErrorReporter(globals).report(outOfMemory());
+        } finally {
+            globals.invocation().ifInterrupted(null);
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
@@ -64,25 +65,70 @@ final class SnapshotInstall {
 
     /** Waits until the member has all entries of the leader's newest snapshot. */
     Result catchUp() {
-        SnapshotSent sent = send(request());
-        if (sent.getUnchanged()) {
-            return new Result(Outcome.UNCHANGED, sent.getSnapshot());
-        }
-        globals.invocation().changed();
         try (ProgressReporter progress = globals.progress()) {
+            SnapshotSent sent = sendNewest(progress);
+            if (sent.getUnchanged()) {
+                return new Result(Outcome.UNCHANGED, sent.getSnapshot());
+            }
+            globals.invocation().changed();
             TransferMeter meter = meter(progress);
             while (!sent.getUnchanged()
                     && !watch(progress, meter, sent.getSnapshot().getIndex())) {
                 // A new leader sends its own newest snapshot.
-                sent = send(request());
+                sent = sendNewest(progress);
             }
             awaitLoad(progress);
+            return new Result(outcome(), sent.getSnapshot());
         }
-        return new Result(outcome(), sent.getSnapshot());
+    }
+
+    /** Has the leader send its newest snapshot. A leader without any takes one first. */
+    private SnapshotSent sendNewest(ProgressReporter progress) {
+        SnapshotSent sent;
+        try {
+            sent = send(request());
+        } catch (Failure refusal) {
+            NodeView leader = refusal.code() == ErrorCode.FAILED
+                    ? probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).leaderNode()
+                    : null;
+            Status status = leader == null ? null : leader.status();
+            if (status == null || status.getSnapshotIndex() > 0) {
+                throw refusal;
+            }
+            takeFirst(status, progress);
+            sent = send(request());
+        }
+        ifInterrupted(
+                "the leader goes on sending the snapshot to " + member.name(),
+                Step.run("wait", "caught-up=" + member.name()));
+        return sent;
+    }
+
+    private void takeFirst(Status leader, ProgressReporter progress) {
+        ifInterrupted(
+                leader.getNode() + " goes on taking its snapshot, but no transfer has begun",
+                GeneralSteps.RUN_AGAIN);
+        if (!globals.format().isJson()) {
+            progress.close();
+            globals.say("The leader " + leader.getNode() + " has no snapshot yet, so it takes one");
+        }
+        new RemoteSnapshots(probe, leader.getNode(), deadline)
+                .take(leader.getAppliedIndex(), progress);
+    }
+
+    private void ifInterrupted(String sequel, Step next) {
+        globals.invocation()
+                .ifInterrupted(new Failure(ErrorCode.INTERRUPTED, "interrupted; " + sequel)
+                        .withNext(next));
     }
 
     /** Waits until the member has replaced its state with a new snapshot of the leader. */
     Result force() {
+        ifInterrupted(
+                "the leader stops the transfer within 10 s, unless " + member.name()
+                        + " needs it to catch up",
+                Step.note("to be sure of a new state:")
+                        .command("snapshot", "install", member.name(), "--force"));
         try (ProgressReporter progress = globals.progress()) {
             TransferMeter meter = meter(progress);
             SnapshotSent sent = send(request().setForce(true));
@@ -162,6 +208,9 @@ final class SnapshotInstall {
 
     /** Waits until the member has loaded the new state, and so serves its clients again. */
     private void awaitLoad(ProgressReporter progress) {
+        ifInterrupted(
+                "the transfer is over, and " + member.name() + " finishes by itself",
+                Step.run("status"));
         deadline.recordProgress();
         for (NodeView now = poll(); now != null && SnapshotWatch.isLoading(now); now = poll()) {
             SnapshotWatch.show(now.status(), progress);

@@ -37,7 +37,8 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Send the leader's snapshot to a node",
                 "Waits until the node has all entries that the snapshot covers."
-                        + " Prints 'unchanged' if it has them already.",
+                        + " Prints 'unchanged' if it has them already."
+                        + " A leader that has no snapshot takes one first.",
                 "With --force, the node replaces its state with a new snapshot, whatever its lag."
                         + " That cures a node whose data differs from the others'. It keeps its log"
                         + " and its vote, but its clients wait until the snapshot has arrived.",
@@ -50,8 +51,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                 .flag(on -> force = on);
         timeouts.describe(syntax);
         syntax.examples(
-                "raftctl snapshot install n3 --force",
-                "raftctl snapshot take && raftctl snapshot install n3 -o json");
+                "raftctl snapshot install n3 --force", "raftctl snapshot install n3 -o json");
     }
 
     @Override

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.Main;
 import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.offline.SampleLog;
 import io.raftctl.offline.SampleSnapshot;
 import io.raftd.protocol.wire.Request.OpCase;
-import java.io.IOException;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.SnapshotTransfer;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that {@code raftctl snapshot save} removes its temporary file on SIGTERM. */
+/** Tests what the snapshot verbs leave behind on SIGTERM. */
 class SignalTest {
     private static final SampleSnapshot SAMPLE =
             SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(120, 22_000));
@@ -43,7 +45,7 @@ class SignalTest {
             }
             return snapshots.read(node, request, body);
         });
-        Process process = start();
+        Process process = snapshot("save", dir.resolve("x.snap").toString()).start();
         try {
             await(half);
             assertThat(dir.toFile().list()).hasSize(1);
@@ -57,7 +59,40 @@ class SignalTest {
         }
     }
 
-    private Process start() throws IOException {
+    @Test
+    void installErasesItsBarAndSaysThatTheTransferGoesOn() throws Exception {
+        CountDownLatch repeated = new CountDownLatch(3);
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status()
+                                .setSnapshotWork(
+                                        SnapshotTransfer.newBuilder().setKind("loading")))));
+        cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
+            repeated.countDown();
+            Response.Builder response = Response.newBuilder();
+            response.getSnapshotSentBuilder().getSnapshotBuilder().setIndex(9000);
+            return Answer.of(response);
+        });
+        Path said = dir.resolve("said");
+        ProcessBuilder install = snapshot("install", "n3").redirectOutput(said.toFile());
+        install.environment().put("RAFTCTL_STDERR_TTY", "1");
+        Process process = install.start();
+        try {
+            await(repeated);
+            process.destroy();
+            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.exitValue()).isEqualTo(143);
+            assertThat(said)
+                    .content()
+                    .contains("\r\033[Kraftctl: interrupted; the leader goes on sending")
+                    .endsWith("wait caught-up=n3\n");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private ProcessBuilder snapshot(String verb, String argument) {
         return new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-cp",
@@ -66,11 +101,10 @@ class SignalTest {
                         "-e",
                         cluster.endpoints(),
                         "snapshot",
-                        "save",
-                        dir.resolve("x.snap").toString())
+                        verb,
+                        argument)
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     }
 
     private static void await(CountDownLatch latch) {

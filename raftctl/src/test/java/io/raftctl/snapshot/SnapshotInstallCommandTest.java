@@ -173,14 +173,15 @@ class SnapshotInstallCommandTest {
 
     @Test
     void reportsRefusalByLeader() {
+        reporting(status -> status.setSnapshotIndex(150));
         cluster.on(
                 OpCase.SNAPSHOT_SEND,
                 (node, request, body) -> node.id().equals("n1")
-                        ? Answer.failed(ErrorCode.FAILED, "the leader has no snapshot")
+                        ? Answer.failed(ErrorCode.FAILED, "n3 does not answer")
                         : Answer.failed(ErrorCode.NOT_LEADER, "n1 leads"));
         Result result = cluster.cli().run("snapshot", "install", "n3");
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("the leader has no snapshot");
+        assertThat(result.err()).contains("n3 does not answer");
         assertThat(cluster.cli().run("snapshot", "install", "n9").exit()).isEqualTo(7);
     }
 }
