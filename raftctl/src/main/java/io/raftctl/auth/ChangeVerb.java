@@ -22,6 +22,9 @@ abstract class ChangeVerb extends Verb implements Callable<Integer> {
         return planned;
     }
 
+    /** Says what else the user may have meant, below the result. */
+    void advise() {}
+
     static AuthChange.Builder change(Action action) {
         return AuthChange.newBuilder().setAction(action);
     }
@@ -51,6 +54,7 @@ abstract class ChangeVerb extends Verb implements Callable<Integer> {
                                     .put(
                                             "action",
                                             plan.changes().isEmpty() ? null : plan.action()));
+            advise();
             return 0;
         }
     }

@@ -2,6 +2,7 @@ package io.raftctl.auth;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedKey;
 import io.raftctl.output.Text;
 import io.raftd.keys.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,12 @@ final class KeyArguments {
                     .withNext("give a later END, or use --prefix or --from-key");
         }
         return new KeyRange(first, after);
+    }
+
+    /** Returns the prefix that a single key looks like, or null. */
+    @Nullable
+    String intendedPrefix() {
+        return range().isSingle() ? TypedKey.equivalentPrefix(key) : null;
     }
 
     /** Describes a range in the terms in which it is typed. */

@@ -1,11 +1,13 @@
 package io.raftctl.auth;
 
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedKey;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AuthChange.Action;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.Step;
 
 import java.util.Locale;
 
@@ -61,6 +63,22 @@ final class RoleGrantPermissionCommand extends ChangeVerb {
                         old == null || type == KeyPermission.Type.READWRITE
                                 ? null
                                 : "That replaces " + RoleView.word(old) + ".");
+    }
+
+    @Override
+    void advise() {
+        String prefix = keys.intendedPrefix();
+        if (prefix != null) {
+            globals()
+                    .hint(Step.note("That covers only one key. To grant by prefix:")
+                            .command(
+                                    "role",
+                                    "grant-permission",
+                                    role,
+                                    RoleView.word(type),
+                                    "--prefix",
+                                    TypedKey.argument(prefix)));
+        }
     }
 
     private static KeyPermission.Type access(String typed) {

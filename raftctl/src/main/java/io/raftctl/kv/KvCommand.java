@@ -3,8 +3,8 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.output.OutputFormat;
@@ -90,13 +90,6 @@ public final class KvCommand extends VerbGroup {
         return outcome.response().getWritten();
     }
 
-    /** Prints a hint with a command to stderr, unless a program reads the output as JSON. */
-    static void hint(Globals globals, Step step) {
-        if (!globals.format().isJson()) {
-            globals.say(SuggestedCommands.of(globals).address(step).toString());
-        }
-    }
-
     /**
      * Explains that nothing has matched a prefix, if the prefix looks like a pattern. The suggested
      * scan repeats the options.
@@ -104,14 +97,12 @@ public final class KvCommand extends VerbGroup {
     static void explainNoMatch(Globals globals, String prefix, List<String> options) {
         int wildcard = prefix.indexOf('*');
         if (wildcard >= 0) {
-            hint(
-                    globals,
-                    Step.note("In a prefix, * is no wildcard. To list by prefix:")
-                            .command(
-                                    "kv",
-                                    "scan",
-                                    options,
-                                    KvFailures.argument(prefix.substring(0, wildcard))));
+            globals.hint(Step.note("In a prefix, * is no wildcard. To list by prefix:")
+                    .command(
+                            "kv",
+                            "scan",
+                            options,
+                            TypedKey.argument(prefix.substring(0, wildcard))));
         }
     }
 }

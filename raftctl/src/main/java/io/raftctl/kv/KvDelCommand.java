@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Delete;
@@ -78,13 +79,11 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
     }
 
     private void suggestPrefix() {
-        String intended = KvFailures.intendedPrefix(key);
-        // A prefix would delete more than a pattern such as app/*.tmp means.
-        if (intended != null && !intended.isEmpty() && intended.length() >= key.length() - 1) {
-            KvCommand.hint(
-                    globals(),
-                    Step.note("No key has exactly that name. To delete by prefix:")
-                            .command("kv", "del", "--prefix", KvFailures.argument(intended)));
+        String intended = TypedKey.equivalentPrefix(key);
+        if (intended != null && !intended.isEmpty()) {
+            globals()
+                    .hint(Step.note("No key has exactly that name. To delete by prefix:")
+                            .command("kv", "del", "--prefix", TypedKey.argument(intended)));
         }
     }
 }

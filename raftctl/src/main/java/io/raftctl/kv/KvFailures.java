@@ -1,13 +1,15 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.TypedKey;
 import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Explains why a request for a key failed, and what to do next. */
 final class KvFailures {
@@ -42,20 +44,11 @@ final class KvFailures {
                 ErrorCode.NOT_FOUND,
                 "key '" + key + "' does not exist"
                         + (snapshot.path() == null ? "" : " in the backup"));
-        String prefix = intendedPrefix(key);
+        String prefix = TypedKey.intendedPrefix(key);
         return prefix == null
                 ? failure
                 : failure.withNext(Step.note("to list the keys with that prefix:")
-                        .command("kv", "scan", snapshot.words(), argument(prefix)));
-    }
-
-    /** Returns the prefix that a word such as app/ or app/* probably stands for, or null. */
-    static @Nullable String intendedPrefix(String key) {
-        int wildcard = key.indexOf('*');
-        if (wildcard >= 0) {
-            return key.substring(0, wildcard);
-        }
-        return key.endsWith("/") || key.endsWith(":") ? key : null;
+                        .command("kv", "scan", snapshot.words(), TypedKey.argument(prefix)));
     }
 
     static Failure compacted(long revision, long oldest) {
@@ -82,7 +75,8 @@ final class KvFailures {
         String state = expectedAbsent
                 ? "already exists"
                 : "changed at revision " + outcome.response().getGot().getModRevision();
-        return failure.withMessage(prefix + state).withNext(Step.run("kv", "get", argument(key)));
+        return failure.withMessage(prefix + state)
+                .withNext(Step.run("kv", "get", TypedKey.argument(key)));
     }
 
     /**
@@ -93,7 +87,7 @@ final class KvFailures {
     static Failure ofIncrement(Outcome outcome, String key, long by, ByteString value) {
         Failure failure = Failure.of(outcome);
         String text = value.toStringUtf8();
-        List<String> put = Step.run("kv", "put", argument(key)).arguments();
+        List<String> put = Step.run("kv", "put", TypedKey.argument(key)).arguments();
         Failure notInteger = failure.withMessage("the value of '" + key + "' is not an integer");
         String shown = "'" + Text.start(Text.printable(value.toByteArray())) + "'";
         long number;
@@ -134,10 +128,5 @@ final class KvFailures {
             return "starts with a plus sign";
         }
         return text.matches("-?0.*") ? "has a leading zero" : "has digits other than 0 to 9";
-    }
-
-    /** Returns the words that name a key on a command line. */
-    static List<String> argument(String key) {
-        return key.startsWith("-") ? List.of("--", key) : List.of(key);
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
@@ -101,7 +102,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                             ErrorCode.NOT_FOUND,
                             "no change of '" + name + "' is kept; the history begins at revision "
                                     + Math.max(1, first.getOldest()))
-                    .withNext(Step.run("kv", "get", KvFailures.argument(name)));
+                    .withNext(Step.run("kv", "get", TypedKey.argument(name)));
         }
         listing.end();
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.TypedKey;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.UpgradeAdvice;
@@ -97,7 +98,7 @@ record KvRequests(Globals globals, ClusterClient client) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             "key '" + key + "' did not exist at revision " + revision)
-                    .withNext(Step.run("kv", "history", KvFailures.argument(key)));
+                    .withNext(Step.run("kv", "history", TypedKey.argument(key)));
         }
         return KeyValue.of(found.getItems(0), revision);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
@@ -133,6 +134,6 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
         return new Failure(
                         ErrorCode.COMPARE_FAILED,
                         "nothing written: the condition " + option + " failed")
-                .withNext(Step.run("kv", "get", KvFailures.argument(key)));
+                .withNext(Step.run("kv", "get", TypedKey.argument(key)));
     }
 }
