@@ -23,6 +23,9 @@ public final class PasswordInput {
     private static final int MAX_FILE_BYTES = 1024;
     private static final int INTERRUPTED = 130;
 
+    /** The blank lines around a password. Spaces in its own line belong to it. */
+    private static final String BLANK_LINES = "\\n[\\h\\n]*\\z|\\A[\\h\\n]*\\n(?=\\h*[^\\h\\n])";
+
     /** Java's own console needs standard input and output to be the terminal, and no pipe. */
     private static final String PROMPT = """
         exec </dev/tty 2>/dev/tty
@@ -47,7 +50,7 @@ public final class PasswordInput {
         String name = stdin ? "standard input" : file.toString();
         String text;
         try (TextFile in = stdin ? new TextFile(console.in(), name) : TextFile.open(file)) {
-            text = in.readAll(MAX_FILE_BYTES).replaceFirst("\n+\\z", "");
+            text = in.readAll(MAX_FILE_BYTES).replaceAll(BLANK_LINES, "");
         } catch (InterruptedIOException e) {
             throw interrupted();
         } catch (IOException e) {

@@ -65,6 +65,9 @@ class LoginOptionsTest {
 
     @Test
     void aContextsLoginGoesToNoOtherCluster() {
+        assertThat(cli.globals().connection().loginAt("127.0.0.1:2")).isNull();
+        assertThat(cli.globals().connection().loginAt("127.0.0.1:1"))
+                .isEqualTo(new Login("alice", "of-context"));
         assertThat(options("-e", "127.0.0.1:2").get()).isNull();
         assertThat(options("--user", "").get()).isNull();
     }
@@ -77,7 +80,15 @@ class LoginOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"p ä ", "p ä \n", "p ä \r\n", "\ufeffp ä \r\n\r\n"})
+    @ValueSource(
+            strings = {
+                "p ä ",
+                "p ä \n",
+                "p ä \r\n",
+                "p ä \n  \n\t",
+                " \n\np ä \r\n \r\n",
+                "\ufeffp ä \r\n\r\n"
+            })
     void aSavedFileReadsLikeACleanOne(String text) throws IOException {
         Files.writeString(directory.resolve("saved"), text);
         assertThat(options().get()).isEqualTo(new Login("alice", "p ä "));

@@ -42,6 +42,8 @@ class UsersIT {
         user add app:two                                 | 7 | exists already
         role add app                                     | 0 | Added
         role add app                                     | 0 | unchanged
+        role grant-permission app read app/ --dry-run    | 0 | app read --prefix app/
+        role grant-permission app read app/* --dry-run   | 0 | app read --prefix app/
         role grant-permission app readwrite app/ --prefix | 0 | the prefix 'app/'
         role grant-permission app readwrite /raftctl/locks/job --prefix | 0 | Granted
         role grant-permission app read app/ --prefix     | 2 | That replaces readwrite
@@ -117,6 +119,8 @@ class UsersIT {
             expect(daemons, verb + " --timeout 1h | 8 | --user");
             expect(user("root:wrong"), verb + " --timeout 1h | 8 | password is wrong");
         }
+        expect(user("root:r00t "), "status | 8 | the password ends in a space");
+        expect(user("nobody: x"), "status | 8 | the password starts with a space");
         expect(root, AS_ROOT);
         expect(daemons, "--user app:one snapshot take | 8 | run: raftctl user grant-role app");
         aLockPassesOnItsPasswordFile();

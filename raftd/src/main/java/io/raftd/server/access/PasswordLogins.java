@@ -58,9 +58,7 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
             switch (outcome) {
                 case DONE, NOT_ENABLED -> admitted.accept(presented.withToken(token));
                 case WRONG ->
-                    refused.accept(new FrameException(
-                            ErrorCode.DENIED,
-                            "the user name or the password is wrong; next: check both"));
+                    refused.accept(new FrameException(ErrorCode.DENIED, wrongLogin(password)));
                 case TOO_EARLY ->
                     refused.accept(new FrameException(ErrorCode.BUSY, Denial.OLD_RIGHTS.message()));
                 case BUSY ->
@@ -71,6 +69,16 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
         Attempt attempt = new Attempt(presented, user, password, Tokens.NEVER, wanted, answer);
         attempt.mayBeStale = true;
         attempt.run();
+    }
+
+    /** Depends only on what the caller has sent, and so reveals nothing about the user. */
+    private static String wrongLogin(String password) {
+        String space = password.matches("(?s).*[\\h\\v]")
+                ? ", and note that the password ends in a space or a line break"
+                : password.matches("(?s)\\h.*")
+                        ? ", and note that the password starts with a space"
+                        : "";
+        return "the user name or the password is wrong; next: check both" + space;
     }
 
     @Override
