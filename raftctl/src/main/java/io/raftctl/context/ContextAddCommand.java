@@ -4,6 +4,7 @@ import io.raftctl.cli.ConnectionOptions;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ContextAddCommand extends Verb implements Callable<Integer> {
     private String name = "";
     private boolean production;
+    private boolean force;
 
     @Override
     public void describe(Syntax syntax) {
@@ -23,13 +25,16 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
                 "Save the addresses and credentials of a cluster under a name",
                 "Saves --endpoints, which is required, and the options --tls, --cacert, --cert,"
                         + " --key, --user and --password-file. Ignores environment variables, and"
-                        + " contacts no node. To change or remove a context, edit the file.");
+                        + " contacts no node.");
         syntax.parameter("NAME")
                 .about("name of the new context")
                 .takes(String.class, value -> name = value);
         syntax.option("--production")
                 .about("ask for the context's name before a dangerous verb")
                 .flag(on -> production = on);
+        syntax.option("--force")
+                .about("replace a context of that name; asks if it is marked as production")
+                .flag(on -> force = on);
         syntax.examples(
                 "raftctl context add test -e 10.0.1.1:7001",
                 "raftctl context add prod -e db1:7001,db2:7001 --tls pki/admin --production");
@@ -37,12 +42,15 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (globals().invocation().isNested()) {
-            throw Failure.usage("a shell keeps the contexts that it started with")
-                    .withNext("run this command outside the shell");
-        }
-        ContextFile file = globals().connection().contexts().file();
+        ContextFile file = ContextEdit.open(globals());
         Map<String, Object> settings = settings();
+        ClusterContext old = file.names().contains(name) ? file.get(name) : null;
+        if (old != null && old.production() && added(file, settings) != null) {
+            ContextEdit.confirm(globals(), old, "Replace");
+        }
+        String result = old == null
+                ? "Added the context " + name + " to " + file.path()
+                : "Replaced the context " + name + " in " + file.path();
         boolean unchanged = !ContextEdit.apply(file, now -> added(now, settings));
         if (!unchanged) {
             globals().invocation().changed();
@@ -50,9 +58,7 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
         globals()
                 .output()
                 .print(
-                        unchanged
-                                ? "unchanged"
-                                : "Added the context " + name + " to " + file.path(),
+                        unchanged ? "unchanged" : result,
                         json -> json.put("name", name)
                                 .put("file", file.path().toString())
                                 .put("unchanged", unchanged));
@@ -66,11 +72,11 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
         if (file.defines(name, settings)) {
             return null;
         }
-        if (file.names().contains(name)) {
+        if (file.names().contains(name) && !force) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             "the context " + name + " exists, with other settings")
-                    .withNext("choose another name, or edit " + file.path());
+                    .withNext("add --force to replace it, or choose another name");
         }
         return file.withContext(name, settings);
     }

@@ -7,8 +7,8 @@ import io.raftctl.cli.VerbGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code raftctl context}: the group of subcommands that add, list, select and show contexts. A
- * context is a named set of connection settings for one cluster.
+ * {@code raftctl context}: the group of subcommands that add, remove, list, select and show
+ * contexts. A context is a named set of connection settings for one cluster.
  */
 public final class ContextCommand extends VerbGroup {
     @Override
@@ -43,6 +43,7 @@ public final class ContextCommand extends VerbGroup {
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("list")) return new ContextListCommand();
         if (name.is("add")) return new ContextAddCommand();
+        if (name.is("remove")) return new ContextRemoveCommand();
         if (name.is("use")) return new ContextUseCommand();
         if (name.is("show")) return new ContextShowCommand();
         return null;

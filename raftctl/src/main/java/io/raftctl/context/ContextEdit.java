@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftd.files.AtomicFile;
 import java.io.IOException;
@@ -18,6 +21,24 @@ interface ContextEdit {
     /** Returns the file's new text, or null if it needs no change. */
     @Nullable
     String of(ContextFile file);
+
+    /** Returns the file for a verb that adds or removes a context. */
+    static ContextFile open(Globals globals) {
+        if (globals.invocation().isNested()) {
+            throw Failure.usage("a shell keeps the contexts that it started with")
+                    .withNext("run this command outside the shell");
+        }
+        return globals.connection().contexts().file();
+    }
+
+    /** Asks in the way that this context demands, whichever is the current one. */
+    static void confirm(Globals globals, ClusterContext context, String verb) {
+        globals.connection().useContext(context);
+        globals.confirmation()
+                .ask(verb + " the context " + context.name() + " ("
+                        + String.join(",", context.endpoints())
+                        + ")? Its cluster is not affected.");
+    }
 
     /** Makes a change to the newest text of a file. Returns false if none was needed. */
     static boolean apply(ContextFile file, ContextEdit edit) {

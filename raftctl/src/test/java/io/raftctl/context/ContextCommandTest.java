@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how raftctl chooses a cluster. It can use a context (a saved set of connection settings),
@@ -284,5 +285,50 @@ class ContextCommandTest {
         assertThat(run("context show").err())
                 .contains("next: write " + meant + " if")
                 .doesNotContain("needs quotes");
+    }
+
+    @Test
+    void forceReplacesAContextInPlaceAndKeepsItsColour() throws IOException {
+        String file =
+                "# mine\n[contexts.a]\n%s\ncolor = \"cyan\"\n\n[contexts.b]\nendpoints = 'b:1'";
+        Files.writeString(file(), file.formatted("endpoints = 'a:x'\ntls = 'off'"));
+        assertThat(run("context add a -e a:1").err()).contains("add --force");
+        assertThat(run("context add a -e a:1 --force").out()).startsWith("Replaced");
+        assertThat(run("context add a -e a:1 --force").out()).isEqualTo("unchanged\n");
+        assertThat(file()).hasContent(file.formatted("endpoints = [\"a:1\"]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "  [ contexts . 'a' ] # old\nendpoints = [\n'[::1]:1',\n]\n",
+                "contexts.a.endpoints = 'a:x'\ncontexts.a.tls = 'off'\n",
+                "contexts.a = {endpoints = 'a:1'}\n"
+            })
+    void removeTakesOnlyTheLinesOfItsContext(String lines) throws IOException {
+        String other = "# stays\n[contexts.\"a.b\"]\nendpoints = 'b:1'\n";
+        Files.writeString(file(), "current = 'a'\n" + lines + other);
+        assertThat(run("context remove a").err()).contains("add --yes");
+        assertThat(run("context remove a -y").err()).contains("No context is current");
+        assertThat(run("context remove a").out()).isEqualTo("unchanged\n");
+        assertThat(file()).hasContent("current = \"none\"\n" + other);
+    }
+
+    @Test
+    void removeRefusesALineThatOtherContextsShare() throws IOException {
+        String before = "contexts = {a.endpoints = 'a:1', b.endpoints = 'b:1'}";
+        Files.writeString(file(), before);
+        assertThat(run("context remove a -y").err()).contains("next: edit " + file());
+        assertThat(file()).hasContent(before);
+    }
+
+    @Test
+    void onlyAProductionContextGoesByTypingItsName() {
+        cli.with("RAFTCTL_STDIN_TTY", "1").stdin("y\n");
+        assertThat(run("context remove test").exit()).isZero();
+        run("context use secure");
+        for (String line : List.of("context remove prod", "context add prod -e b:2 --force")) {
+            assertThat(run(line).err()).contains("prod is marked as production", "not confirmed");
+        }
     }
 }

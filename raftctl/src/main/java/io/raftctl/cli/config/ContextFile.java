@@ -1,9 +1,11 @@
 package io.raftctl.cli.config;
 
+import io.raftctl.cli.config.TomlReader.Statement;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class ContextFile {
     private final String home;
     private final String text;
     private final @Nullable TomlValue current;
+    private final @Nullable TomlValue tables;
     private final Map<String, ClusterContext> contexts = new LinkedHashMap<>();
 
     /** Reads the file, which need not exist. Throws InvalidInputException if it is invalid. */
@@ -53,7 +56,7 @@ public final class ContextFile {
         TomlValue root = TomlReader.parse(path.toString(), text);
         root.allowOnly(List.of("current", "contexts"));
         current = root.get("current");
-        TomlValue tables = root.get("contexts");
+        tables = root.get("contexts");
         if (tables != null) {
             for (Map.Entry<String, TomlValue> table : tables.table().entrySet()) {
                 contexts.put(table.getKey(), context(table.getKey(), table.getValue()));
@@ -174,17 +177,63 @@ public final class ContextFile {
                 new ContextFile(path, home, table(name, settings)).all().get(0);
         ClusterContext found = contexts.get(name);
         return found != null
-                && found.addresses().equals(wanted.addresses())
+                && haveSameAddresses(found, wanted)
                 && found.tls().equals(wanted.tls())
                 && found.production() == wanted.production()
                 && Objects.equals(found.user(), wanted.user())
                 && Objects.equals(found.passwordFile(), wanted.passwordFile());
     }
 
-    /** Returns the file's text with one more context at its end. */
+    private static boolean haveSameAddresses(ClusterContext found, ClusterContext wanted) {
+        try {
+            return found.addresses().equals(wanted.addresses());
+        } catch (InvalidInputException mistyped) {
+            return false;
+        }
+    }
+
+    /** Returns the file's text with this context. One that it replaces passes on its colour. */
     public String withContext(String name, Map<String, Object> settings) {
-        String gap = text.isEmpty() ? "" : text.endsWith("\n") ? "\n" : "\n\n";
-        return text + gap + table(name, settings);
+        Map<String, Object> all = new LinkedHashMap<>(settings);
+        TomlValue old = tables == null ? null : tables.get(name);
+        TomlValue color = old == null ? null : old.get("color");
+        if (color != null) {
+            all.put("color", color.text());
+        }
+        List<Statement> lines = statementsOf(name);
+        StringBuilder rest = textWithout(lines);
+        if (!lines.isEmpty() && lines.get(0).isHeader()) {
+            return rest.insert(lines.get(0).start(), table(name, all)).toString();
+        }
+        String gap = rest.isEmpty() ? "" : rest.toString().endsWith("\n") ? "\n" : "\n\n";
+        return rest + gap + table(name, all);
+    }
+
+    /** Returns the file's text without this context, which is then not the current one either. */
+    public String withoutContext(String name) {
+        String rest = textWithout(statementsOf(name)).toString().replaceFirst("\n+\\z", "\n");
+        return current().equals(name) ? new ContextFile(path, home, rest).withCurrent(NONE) : rest;
+    }
+
+    private List<Statement> statementsOf(String name) {
+        List<Statement> found = TomlReader.statements(path.toString(), text).stream()
+                .filter(each ->
+                        Collections.indexOfSubList(each.key(), List.of("contexts", name)) == 0)
+                .toList();
+        if (found.isEmpty() && contexts.containsKey(name)) {
+            throw new InvalidInputException(
+                    "cannot change the context " + name + " inside contexts = {...}",
+                    "edit " + path);
+        }
+        return found;
+    }
+
+    private StringBuilder textWithout(List<Statement> lines) {
+        StringBuilder rest = new StringBuilder(text);
+        for (int i = lines.size() - 1; i >= 0; i--) {
+            rest.delete(lines.get(i).start(), lines.get(i).end());
+        }
+        return rest;
     }
 
     private static String table(String name, Map<String, Object> settings) {

@@ -25,8 +25,12 @@ final class TomlReader {
 
     private final String name;
     private final String text;
+    private final List<Statement> statements = new ArrayList<>();
     private int at;
     private int line = 1;
+
+    /** A table's header or an assignment, with its full key and the offsets of its whole lines. */
+    record Statement(List<String> key, boolean isHeader, int start, int end) {}
 
     private TomlReader(String name, String text) {
         this.name = name;
@@ -39,6 +43,12 @@ final class TomlReader {
      */
     static TomlValue parse(String name, String text) {
         return new TomlReader(name, text).document();
+    }
+
+    static List<Statement> statements(String name, String text) {
+        TomlReader reader = new TomlReader(name, text);
+        reader.document();
+        return reader.statements;
     }
 
     static String textOf(Path file) {
@@ -54,46 +64,58 @@ final class TomlReader {
     private TomlValue document() {
         TomlValue root = TomlValue.newTable(name);
         TomlValue table = root;
+        List<String> header = List.of();
         for (skipLines(); peek() != END; skipLines()) {
-            if (take("[")) {
-                table = root;
-                do {
-                    table = subtable(table, key());
-                } while (take("."));
+            int start = text.lastIndexOf('\n', at) + 1;
+            boolean isHeader = take("[");
+            List<String> key = dottedKey();
+            if (isHeader) {
+                table = subtable(root, key);
+                header = key;
                 expect("]");
             } else {
-                assignment(table, 0);
+                assignment(table, key, 0);
+                key.addAll(0, header);
             }
             skipBlanks();
             if (peek() != '\n' && peek() != END) {
                 throw error("the line has extra text at its end");
             }
+            statements.add(new Statement(key, isHeader, start, Math.min(at + 1, text.length())));
         }
         return root;
     }
 
-    private TomlValue subtable(TomlValue parent, String key) {
-        TomlValue table = parent.get(key);
-        if (table == null) {
-            table = TomlValue.newTable(origin(key));
-            parent.table().put(key, table);
+    private TomlValue subtable(TomlValue parent, List<String> path) {
+        TomlValue table = parent;
+        for (String key : path) {
+            TomlValue child = table.get(key);
+            if (child == null) {
+                child = TomlValue.newTable(origin(key));
+                table.table().put(key, child);
+            }
+            table = child;
         }
         return table;
     }
 
-    private void assignment(TomlValue parent, int depth) {
-        TomlValue table = parent;
-        String key = key();
-        while (take(".")) {
-            table = subtable(table, key);
-            key = key();
-        }
+    private void assignment(TomlValue parent, List<String> path, int depth) {
+        TomlValue table = subtable(parent, path.subList(0, path.size() - 1));
+        String key = path.get(path.size() - 1);
         expect("=");
         skipBlanks();
         String origin = origin(key);
         if (table.table().put(key, value(origin, depth)) != null) {
             throw new InvalidInputException(origin + " is already set", "remove one of the lines");
         }
+    }
+
+    private List<String> dottedKey() {
+        List<String> path = new ArrayList<>();
+        do {
+            path.add(key());
+        } while (take("."));
+        return path;
     }
 
     private String key() {
@@ -110,7 +132,7 @@ final class TomlReader {
         if (take("{")) {
             TomlValue table = TomlValue.newTable(origin);
             for (boolean first = true; hasItem(first, "}"); first = false) {
-                assignment(table, depth + 1);
+                assignment(table, dottedKey(), depth + 1);
             }
             return table;
         }
