@@ -19,6 +19,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Deed;
+import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.time.Duration;
@@ -64,6 +65,26 @@ record JoiningNode(Endpoint address, Status status) {
                     .withNext(toReach(id, address, view));
         }
         return new JoiningNode(address, outcome.response().getStatus());
+    }
+
+    /** Returns the address at which a node with this id waits to join, or null if none does. */
+    static @Nullable Endpoint waitingAddress(String id, ClusterView view, Globals globals) {
+        List<String> addresses = Newcomer.all(view).stream()
+                .filter(each -> each.id().equals(id))
+                .map(Newcomer::address)
+                .distinct()
+                .toList();
+        if (addresses.isEmpty()) {
+            return null;
+        }
+        if (addresses.size() > 1) {
+            throw Failure.usage("several nodes wait to join as " + id)
+                    .withNext("add the address of the right one: " + Phrases.or(addresses));
+        }
+        if (!globals.format().isJson()) {
+            globals.say(id + " waits to join at " + addresses.get(0));
+        }
+        return MemberArguments.address(addresses.get(0));
     }
 
     private static boolean advertises(String id, Endpoint address, ClusterView view) {

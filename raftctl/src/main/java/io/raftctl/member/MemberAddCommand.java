@@ -50,7 +50,8 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                 .about("id of the new node, or ID=HOST:PORT")
                 .takes(String.class, value -> idText = value);
         syntax.optionalParameter("ADDR")
-                .about("HOST:PORT at which the other nodes reach the new node")
+                .about("HOST:PORT at which the other nodes reach the new node; by default,"
+                        + " the address that 'raftctl status' shows for it")
                 .takes(String.class, value -> addressText = value);
         syntax.option("--learner")
                 .about("wait until the node has caught up, but do not make it a voter")
@@ -61,6 +62,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         timeouts.describe(syntax);
         options.describe(syntax);
         syntax.examples(
+                "raftctl member add n4                              n4 waits to join",
                 "raftctl member add n4 10.0.0.4:7001",
                 "raftctl member add n4=10.0.0.4:7001                the same",
                 "raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote",
@@ -72,7 +74,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         NodeAtAddress typed = NodeAtAddress.parse(idText, addressText);
         String id = NodeId.parse(typed.name());
-        Endpoint address = typed.requiredAddress("add");
+        Endpoint given = typed.address();
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             List<NodeView> sameId = changes.view().members().stream()
                     .filter(node -> id.equals(node.id()))
@@ -81,6 +83,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                 // Two members share an id only while `member replace` is unfinished.
                 changes.checkConflict(promotion(Name.newBuilder().setNode(id).build()));
             }
+            Endpoint address = given != null ? given : knownAddress(changes.view(), id);
             MembersChanged result = sameId.isEmpty()
                     ? addNew(changes, id, address)
                     : resume(changes, sameId.get(0), address);
@@ -92,6 +95,21 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             changes.print(description, result);
             return 0;
         }
+    }
+
+    private Endpoint knownAddress(ClusterView view, String id) {
+        Endpoint waiting = JoiningNode.waitingAddress(id, view, globals());
+        if (waiting != null) {
+            return waiting;
+        }
+        NodeView member = view.member(id);
+        if (member == null) {
+            throw Failure.usage("no node " + id + " waits to join, so its address is needed")
+                    .withNext(
+                            Step.run("member", "add", id, "HOST:PORT"),
+                            Step.note("or start it " + JoiningNode.howToStart(view)));
+        }
+        return MemberArguments.address(member.address());
     }
 
     private boolean staysLearner() {

@@ -63,7 +63,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .takes(String.class, value -> newText = value);
         syntax.optionalParameter("ADDR")
                 .about("HOST:PORT of the new node; you can omit it if the new node is already"
-                        + " a member, or has the same id and address as OLD")
+                        + " a member, waits to join, or has the same id and address as OLD")
                 .takes(String.class, value -> addressText = value);
         timeouts.describe(syntax);
         options.describe(syntax);
@@ -178,13 +178,16 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             return new Successor(MemberArguments.exactly(member), member.isLearner(), null);
         }
         boolean sameId = id.equals(old.id());
-        if (address == null && !sameId && member == null) {
+        Endpoint known = address != null || sameId || member != null
+                ? address
+                : JoiningNode.waitingAddress(id, changes.view(), globals());
+        if (known == null && !sameId && member == null) {
             throw Failure.usage(id + " is not a member yet, so its address is needed")
                     .withNext(Step.run("member", "replace", old.name(), id, "HOST:PORT"));
         }
-        Endpoint at = address == null
+        Endpoint at = known == null
                 ? MemberArguments.address((member == null ? old : member).address())
-                : address;
+                : known;
         JoiningNode joining = connect(changes.view(), id, at).checkId(id);
         if (!joining.diskId().equals(old.diskId())) {
             joining.checkCanJoin(changes, sameId);

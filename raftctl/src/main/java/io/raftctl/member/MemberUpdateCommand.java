@@ -60,7 +60,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         NodeAtAddress typed = NodeAtAddress.parse(nameText, addressText);
-        Endpoint address = typed.requiredAddress("update");
+        Endpoint address = typed.requiredAddress();
         String name = MemberArguments.normalize(typed.name());
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             NodeView leaving = leavingVoter(changes.view(), name, address);

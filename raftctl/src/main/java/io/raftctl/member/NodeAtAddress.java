@@ -32,12 +32,11 @@ record NodeAtAddress(String name, @Nullable String addressText) {
         return addressText == null ? null : MemberArguments.address(addressText);
     }
 
-    /** Returns the address, or fails with the right form of {@code raftctl member VERB}. */
-    Endpoint requiredAddress(String verb) {
+    /** Returns the address, or fails with the right form of {@code raftctl member update}. */
+    Endpoint requiredAddress() {
         Endpoint address = address();
         if (address == null) {
-            throw Failure.usage("ADDR is missing")
-                    .withNext("raftctl member " + verb + " ID HOST:PORT");
+            throw Failure.usage("ADDR is missing").withNext("raftctl member update ID HOST:PORT");
         }
         return address;
     }

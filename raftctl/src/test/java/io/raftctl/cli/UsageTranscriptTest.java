@@ -50,7 +50,7 @@ class UsageTranscriptTest {
             kv scan --limit 1,000
             kv scan --limit 1 --limit 2
             kv get greeting --stale=yes
-            member add n4
+            member update n4
             member remove n3 --dryrun
             recover survey
             status n1

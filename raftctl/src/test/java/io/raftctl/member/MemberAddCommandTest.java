@@ -12,9 +12,11 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.ChangeCase;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -513,7 +515,7 @@ class MemberAddCommandTest {
 
     @Test
     void missingArgumentOrInvalidOptionIsUsageError() {
-        assertThat(cluster.cli().run("member", "add", "n4").exit()).isEqualTo(2);
+        assertThat(cluster.cli().run("member", "add", "n9").exit()).isEqualTo(2);
         assertThat(add("--if-config", "x").exit()).isEqualTo(2);
         assertThat(add("--if-config=-1").exit()).isEqualTo(2);
         assertThat(add("--stall-timeout", "soon").exit()).isEqualTo(2);
@@ -530,5 +532,32 @@ class MemberAddCommandTest {
         cluster.close();
         Result nobody = new Cli().run(words("127.0.0.1:1", "-e", endpoints, "--timeout", "300ms"));
         refused(nobody, 3, "no node answers");
+    }
+
+    private void waiting(Joiner.Builder... joiners) {
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            var status = node.status();
+            List.of(joiners).forEach(status::addJoiners);
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+    }
+
+    private static Joiner.Builder asN4(FakeNode node) {
+        return Joiner.newBuilder().setNode("n4").setDisk(node.disk()).setAddress(node.address());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"member add n4", "member replace n3 n4 --yes"})
+    void findsTheAddressOfTheOnlyWaitingNode(String line) {
+        String[] words = line.split(" ");
+        Cli cli = cluster.cli().with("RAFTCTL_ENDPOINTS", cluster.node(1).address());
+        refused(cli.run(words), 2, "its address is needed");
+        FakeNode twin = cluster.start("n5");
+        waiting(asN4(n4), asN4(twin));
+        refused(cli.run(words), 2, "several nodes", n4.address(), twin.address());
+        waiting(asN4(n4));
+        assertThat(cli.run(words).err()).contains("waits to join at " + n4.address());
+        assertThat(cluster.members(true)).contains("n4");
+        assertThat(cluster.cli().run("member", "add", "n4").out()).isEqualTo("unchanged\n");
     }
 }

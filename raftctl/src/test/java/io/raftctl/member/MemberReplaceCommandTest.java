@@ -186,10 +186,10 @@ class MemberReplaceCommandTest {
         FakeNode n4 = cluster.start("n4");
         refused(replace("n9", "n4", n4.address()), 7, "no member 'n9'");
         refused(
-                replace("n3", "n4"),
+                replace("n3", "n9"),
                 2,
-                "n4 is not a member yet",
-                "raftctl member replace n3 n4 HOST:PORT");
+                "n9 is not a member yet",
+                "raftctl member replace n3 n9 HOST:PORT");
         refused(replace("n3", "n5", n4.address()), 6, "is n4, not n5");
         refused(replace("n3", "n4", "nowhere"), 2, "has no port");
         refused(replace("n3", "n 4", n4.address()), 2, "is not a valid node id");

@@ -113,7 +113,7 @@ class MemberTranscriptTest {
         run("member remove N3");
         run("leader transfer n22");
         run("member add " + n4.address() + " n4");
-        run("member replace n3 n4");
+        run("member replace n3 n9");
         cluster.lag(n4, 9706);
         run("member add n4 " + n4.address() + " --stall-timeout 300ms");
         run("leader transfer n4");
