@@ -28,10 +28,10 @@ final class LoadLoop {
     /** Receives periodic progress reports. */
     interface Watcher {
         /**
-         * Reports the result so far. {@code completed} is the number of requests completed per
-         * second since the last report, including warm-up requests.
+         * Reports the result so far. {@code rate} is the number of successful requests per second
+         * since the last report, including warm-up requests.
          */
-        void report(LoadResult soFar, long elapsedNs, long completed);
+        void report(LoadResult soFar, long elapsedNs, long rate);
     }
 
     private final LoadPlan plan;
@@ -47,7 +47,7 @@ final class LoadLoop {
     private long interval = SECOND;
     private long writes;
     private long issued;
-    private long completed;
+    private long succeeded;
     private long ops;
     private long opsInTime;
     private long errors;
@@ -130,7 +130,9 @@ final class LoadLoop {
         @Override
         public void done(ErrorCode code, Response response, byte[] body) {
             long now = traffic.now();
-            completed++;
+            if (code == ErrorCode.OK || code == ErrorCode.NOT_FOUND) {
+                succeeded++;
+            }
             updateLedger(code, response, body);
             count(code, from, now);
             if (plan.rate() == null && isRunning(now)) {
@@ -181,7 +183,7 @@ final class LoadLoop {
     /** Runs the load until all its requests have completed. */
     LoadResult run(Watcher watcher) {
         long reportedAt = begin;
-        long completedAtReport = 0;
+        long succeededAtReport = 0;
         send(begin);
         long now = begin;
         while (isRunning(now)) {
@@ -191,9 +193,9 @@ final class LoadLoop {
             checkInterrupt();
             if (now - reportedAt >= interval) {
                 long rate = Math.round(
-                        (completed - completedAtReport) * (double) SECOND / (now - reportedAt));
+                        (succeeded - succeededAtReport) * (double) SECOND / (now - reportedAt));
                 watcher.report(measured(now), now - begin, rate);
-                completedAtReport = completed;
+                succeededAtReport = succeeded;
                 reportedAt = now;
             }
         }

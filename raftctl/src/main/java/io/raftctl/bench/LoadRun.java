@@ -133,7 +133,8 @@ final class LoadRun {
     private static String progressText(String label, LoadResult soFar, long rate) {
         String trouble = soFar.errors() + soFar.unknown() == 0
                 ? ""
-                : "; " + LoadReport.failures(soFar.errors(), soFar.unknown());
+                : "; " + LoadReport.failures(soFar.errors(), soFar.unknown()) + " (" + soFar.cause()
+                        + ")";
         String latency = soFar.ops() == 0 ? "" : ", p99 " + Phrases.latency(soFar.percentile(99));
         return label + ": " + rate + "/s" + latency + trouble;
     }

@@ -159,4 +159,15 @@ class LoadLoopTest {
                 });
         assertThat(counted).startsWith(0L, 0L, 0L, 1L, 26L, 51L);
     }
+
+    @Test
+    void progressRateLeavesOutFailedRequests() {
+        FakeTraffic traffic = new FakeTraffic(sent -> sent + 10 * MS);
+        for (int put = 0; put < 150; put++) {
+            traffic.end(put, put % 2 == 0 ? ErrorCode.NO_LEADER : ErrorCode.UNKNOWN_OUTCOME);
+        }
+        List<Long> rates = new ArrayList<>();
+        loop(plan(1, null, 1000), traffic).run((soFar, elapsed, rate) -> rates.add(rate));
+        assertThat(rates).containsExactly(0L, 50L, 100L);
+    }
 }
