@@ -29,6 +29,8 @@ final class ForeignCommands {
         delete, rm, remove          ?> raftctl kv del KEY | for a node: raftctl member remove ID
         list, ls                    ?> raftctl kv scan | for the nodes: raftctl member list
         txn                         ?> raftctl kv txn --help
+        lease list, lease ls, lease timetolive => leases
+        lease revoke                => leases revoke
         lease                       ?> raftctl kv put KEY VALUE --ttl DURATION
         members list, members ls, member ls, node list, node ls => member list
         members add                 => member add
@@ -58,6 +60,7 @@ final class ForeignCommands {
         check perf                  ?> raftctl bench put
         recovery                    ?> raftctl help recovery
         config use-context          => context use
+        config delete-context, context delete, context del, context rm => context remove
         config get-contexts         => context list
         config current-context      => context show
         config                      ?> raftctl context --help

@@ -34,8 +34,6 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     /** The file name that means standard input or standard output. */
     private static final String STREAM = "-";
 
-    private static final int VIEWS = 9;
-
     private boolean readonly;
 
     private Duration refresh = Duration.ofSeconds(1);
@@ -43,7 +41,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     private boolean ascii;
     private boolean once;
     private boolean mouse = true;
-    private int view = 1;
+    private StartView view = StartView.OVERVIEW;
     private @Nullable Path record;
     private @Nullable Path replay;
 
@@ -76,9 +74,9 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 .flag(on -> mouse = !on);
         syntax.option("--once").about("print one screen as text and exit").flag(on -> once = on);
         syntax.option("--view")
-                .label("N")
-                .about("view to start with, 1 to 9 (default 1)")
-                .takes(Integer.class, value -> view = value);
+                .label("VIEW")
+                .about("name or number of the view to start with (default overview)")
+                .takes(StartView.class, StartView::parse, value -> view = value);
         syntax.option("--record")
                 .label("FILE")
                 .about("save a recording to a new file. If FILE is -, the recording goes to"
@@ -92,7 +90,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         syntax.examples(
                 "raftctl dashboard",
                 "raftctl -e 10.0.0.1:7001 dashboard --readonly --refresh 500ms",
-                "raftctl dashboard --once --view 2",
+                "raftctl dashboard --once --view elections",
                 "raftctl dashboard --record incident.jsonl",
                 "raftctl dashboard --replay incident.jsonl");
     }
@@ -123,13 +121,6 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--refresh " + Text.exactly(refresh.toMillis())
                             + " is not between 100ms and 1m")
                     .withNext("--refresh 1s");
-        }
-        if (view < 1 || view > VIEWS) {
-            throw Failure.usage("--view " + view + " is not between 1 and " + VIEWS)
-                    .withDetails(
-                            List.of("1 Overview, 2 Elections, 3 Network, 4 Log, 5 Events, 6 Speed,"
-                                    + " 7 Locks, 8 Keys, 9 Clients"))
-                    .withNext("--view 1");
         }
         if (replay != null && (record != null || globals().connection().hasEndpoints())) {
             String other = record != null ? "--record" : "--endpoints";
@@ -174,7 +165,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 context == null || context.name() == null
                         ? null
                         : new DashboardOptions.Context(context.name(), context.production()));
-        return new DashboardRunner(globals(), options, view);
+        return new DashboardRunner(globals(), options, view.number());
     }
 
     private int showCluster() {

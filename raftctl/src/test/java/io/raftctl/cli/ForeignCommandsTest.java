@@ -40,6 +40,10 @@ class ForeignCommandsTest {
         members -http-addr=h:1             | member list --endpoints=h:1
         config use-context prod            | context use prod
         config get-contexts                | context list
+        context rm prod                    | context remove prod
+        lease list                         | leases
+        lease timetolive 1f                | leases 1f
+        lease revoke 1f                    | leases revoke 1f
         move-leader n2                     | leader transfer n2
         snapshot status f                  | snapshot inspect f
         log show -f --tail 3               | log show --follow --last 3

@@ -106,6 +106,7 @@ class DashboardCommandTest {
                 "--refresh 99ms | --refresh 99ms is not between 100ms and 1m",
                 "--refresh 61s | --refresh 61s is not between 100ms and 1m",
                 "--refresh soon | is not a duration",
+                "--view votes | next: overview, elections,",
                 "--view 0 | --view 0 is not between 1 and 9",
                 "--view 10 | --view 10 is not between 1 and 9",
                 "--replay f --record g | --replay cannot be used with --record",
@@ -229,5 +230,17 @@ class DashboardCommandTest {
                         .run("dashboard", "--once", "--replay", file.toString())
                         .out())
                 .contains("n1  stopped on request");
+    }
+
+    @Test
+    void viewsAreNamedAsTheirTabs() {
+        String file = "--replay=" + recording();
+        Cli cli = cli().with("COLUMNS", "160");
+        for (StartView view : StartView.values()) {
+            assertThat(cli.run("dashboard", "--once", file, "--view=" + view).out())
+                    .containsIgnoringCase(view.number() + " " + view)
+                    .isEqualTo(cli.run("dashboard", "--once", file, "--view=" + view.number())
+                            .out());
+        }
     }
 }
