@@ -1,6 +1,7 @@
 package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.Failure;
