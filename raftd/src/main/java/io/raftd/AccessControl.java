@@ -13,11 +13,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles what checks and records a node's callers: its TLS layer, logins and audit trail. */
 record AccessControl(AuditTrail audit, @Nullable NodeTls tls, Passwords passwords) {
     private static final long AUDIT_PERIOD_SECONDS = 10;
+    private static final int MAX_PASSWORD_THREADS = 8;
 
     /** {@code answerOnLoop} runs an action on the event loop, and then flushes the answers. */
     static AccessControl start(
@@ -37,8 +39,11 @@ record AccessControl(AuditTrail audit, @Nullable NodeTls tls, Passwords password
                         fatal.accept(ended.cause());
                     }
                 });
+        int halfOfCores = (Runtime.getRuntime().availableProcessors() + 1) / 2;
         LoginQueue logins = new LoginQueue(
-                new DiskThread("raftd-passwords", fatal),
+                Stream.<Executor>generate(() -> new DiskThread("raftd-passwords", fatal))
+                        .limit(Math.min(halfOfCores, MAX_PASSWORD_THREADS))
+                        .toList(),
                 (action, ms) -> loop.schedule(
                         () -> answerOnLoop.execute(action), ms, TimeUnit.MILLISECONDS));
         return new AccessControl(

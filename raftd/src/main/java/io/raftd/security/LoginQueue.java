@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -14,9 +15,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the slow work on passwords one piece at a time, off the event loop. Hosts take turns, and so
- * do the users of one host. After repeated failures, a user at a host gets one try a second. Use
- * this class only on the event loop.
+ * Runs the slow work on passwords off the event loop. Hosts take turns, and so do the users of one
+ * host. Only different users are served in parallel, so more workers do not speed up the guessing
+ * of a password. After repeated failures, a user at a host gets one try a second. Use this class
+ * only on the event loop.
  */
 public final class LoginQueue {
     static final int FREE_FAILURES = 5;
@@ -37,7 +39,7 @@ public final class LoginQueue {
         Supplier<Runnable> begin();
     }
 
-    private final Executor worker;
+    private final ArrayDeque<Executor> idleWorkers;
     private final ObjLongConsumer<Runnable> loop;
 
     /** The waiting tasks by host and user, each in the order of their turns. */
@@ -46,12 +48,12 @@ public final class LoginQueue {
     private final Map<String, Integer> waitingByHost = new HashMap<>();
     private final Map<Lane, Integer> failures = new LinkedHashMap<>(16, 0.75f, true);
     private final Set<Lane> paused = new HashSet<>();
+    private final Set<String> usersInProgress = new HashSet<>();
     private int waiting;
-    private boolean working;
 
     /** {@code loop} runs an action on the event loop after some milliseconds, from any thread. */
-    public LoginQueue(Executor worker, ObjLongConsumer<Runnable> loop) {
-        this.worker = worker;
+    public LoginQueue(List<Executor> workers, ObjLongConsumer<Runnable> loop) {
+        idleWorkers = new ArrayDeque<>(workers);
         this.loop = loop;
     }
 
@@ -97,41 +99,55 @@ public final class LoginQueue {
     }
 
     private void advance() {
-        while (!working) {
-            Task task = next();
-            if (task == null) {
+        while (!idleWorkers.isEmpty()) {
+            Lane lane = next();
+            if (lane == null) {
                 return;
             }
-            working = true;
-            Supplier<Runnable> slow = task.begin();
+            Executor worker = idleWorkers.pop();
+            usersInProgress.add(lane.user);
+            Supplier<Runnable> slow = take(lane).begin();
             if (slow == null) {
-                working = false;
+                release(lane, worker);
             } else {
-                worker.execute(() -> finish(slow.get()));
+                worker.execute(() -> finish(lane, worker, slow.get()));
             }
         }
     }
 
-    private void finish(Runnable result) {
+    private void finish(Lane lane, Executor worker, Runnable result) {
         loop.accept(
                 () -> {
                     result.run();
-                    working = false;
+                    release(lane, worker);
                     advance();
                 },
                 0);
     }
 
-    /** Takes the next task, and sends its host and its lane to the back. */
-    private @Nullable Task next() {
-        Lane lane = hosts.values().stream()
-                .flatMap(lanes -> lanes.keySet().stream())
-                .filter(candidate -> !paused.contains(candidate))
-                .findFirst()
-                .orElse(null);
-        if (lane == null) {
-            return null;
+    private void release(Lane lane, Executor worker) {
+        usersInProgress.remove(lane.user);
+        idleWorkers.push(worker);
+    }
+
+    /** Returns whose turn it is. A host whose next user is being served keeps its place. */
+    private @Nullable Lane next() {
+        for (Map<Lane, ArrayDeque<Task>> lanes : hosts.values()) {
+            for (Lane lane : lanes.keySet()) {
+                if (paused.contains(lane)) {
+                    continue;
+                }
+                if (usersInProgress.contains(lane.user)) {
+                    break;
+                }
+                return lane;
+            }
         }
+        return null;
+    }
+
+    /** Takes the first task of a lane, and sends the lane and its host to the back. */
+    private Task take(Lane lane) {
         Map<Lane, ArrayDeque<Task>> lanes = requireNonNull(hosts.remove(lane.host));
         ArrayDeque<Task> tasks = requireNonNull(lanes.remove(lane));
         Task task = tasks.remove();

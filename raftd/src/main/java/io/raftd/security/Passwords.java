@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Some clients log in for every stream, so a success is remembered for its host and user. One
  * new guess forgets it, and so the memory is no faster way to guess. A password that is known to be
  * wrong is no new guess: clients that still have an old one must not keep the others out.
+ *
+ * <p>After a failover, many hosts present the same password, so bcrypt's results are shared among
+ * hosts. A login looks at them only when its turn in the queue has come. A new guess thus always
+ * costs a hash, however many hosts the guesser has.
  */
 public final class Passwords {
     /** bcrypt ignores the rest. */
@@ -41,10 +45,14 @@ public final class Passwords {
 
     private final LoginQueue queue;
 
-    /** A keyed digest of the hash and the right password, least recently used first. */
+    /** A keyed digest of the user, its hash and the right password, least recently used first. */
     private final Map<LoginQueue.Lane, byte[]> remembered = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Set<Guess> wrong = new LinkedHashSet<>();
+
+    /** Whether bcrypt has accepted the password with this digest, least recently used first. */
+    private final Map<ByteString, Boolean> results = new LinkedHashMap<>(16, 0.75f, true);
+
     private byte @Nullable [] key;
 
     private record Guess(LoginQueue.Lane lane, ByteString digest) {}
@@ -84,7 +92,7 @@ public final class Passwords {
         byte[] typed = password.getBytes(UTF_8);
         byte[] bytes = Arrays.copyOf(typed, Math.min(typed.length, MAX_BYTES));
         String own = hashOf(lane.user(), accounts);
-        Guess guess = new Guess(lane, ByteString.copyFrom(digest(own, bytes)));
+        Guess guess = new Guess(lane, ByteString.copyFrom(digest(lane.user(), own, bytes)));
         Verdict known = recall(guess);
         if (known != null) {
             then.accept(known);
@@ -95,7 +103,7 @@ public final class Passwords {
         queue.add(
                 lane,
                 () -> {
-                    Verdict meanwhile = wanted.getAsBoolean() ? recall(guess) : Verdict.BUSY;
+                    Verdict meanwhile = wanted.getAsBoolean() ? recallInTurn(guess) : Verdict.BUSY;
                     if (meanwhile != null) {
                         then.accept(meanwhile);
                         return null;
@@ -122,9 +130,9 @@ public final class Passwords {
         return BCrypt.verifyer().verify(password, hash.getBytes(UTF_8)).verified;
     }
 
-    private byte[] digest(String hash, byte[] password) {
+    private byte[] digest(String user, String hash, byte[] password) {
         key = key == null ? Tokens.newKey() : key;
-        return Tokens.sign(key, hash + " " + HexFormat.of().formatHex(password));
+        return Tokens.sign(key, hash + " " + HexFormat.of().formatHex(password) + " " + user);
     }
 
     private @Nullable Verdict recall(Guess guess) {
@@ -138,14 +146,21 @@ public final class Passwords {
         return null;
     }
 
+    private @Nullable Verdict recallInTurn(Guess guess) {
+        Verdict known = recall(guess);
+        Boolean right = results.get(guess.digest);
+        return known != null || right == null ? known : checked(guess, right);
+    }
+
     private Verdict checked(Guess guess, boolean right) {
         queue.report(guess.lane, right);
+        results.put(guess.digest, right);
         if (right) {
             remembered.put(guess.lane, guess.digest.toByteArray());
         } else {
             wrong.add(guess);
         }
-        for (Set<?> memory : List.of(remembered.keySet(), wrong)) {
+        for (Set<?> memory : List.of(remembered.keySet(), wrong, results.keySet())) {
             if (memory.size() > MAX_REMEMBERED) {
                 memory.remove(memory.iterator().next());
             }

@@ -8,6 +8,7 @@ import io.raftd.accounts.User;
 import io.raftd.security.Passwords.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -20,14 +21,18 @@ class PasswordsTest {
     private final ArrayDeque<Runnable> work = new ArrayDeque<>();
     private final List<Runnable> pauses = new ArrayList<>();
     private final List<String> verdicts = new ArrayList<>();
-    private final Passwords passwords = new Passwords(new LoginQueue(work::add, (action, ms) -> {
-        if (ms == 0) {
-            action.run();
-        } else {
-            pauses.add(action);
-        }
-    }));
+    private Passwords passwords = withWorkers(1);
     private Accounts accounts = accounts("pw");
+
+    private Passwords withWorkers(int count) {
+        return new Passwords(new LoginQueue(Collections.nCopies(count, work::add), (action, ms) -> {
+            if (ms == 0) {
+                action.run();
+            } else {
+                pauses.add(action);
+            }
+        }));
+    }
 
     private static Accounts accounts(String ofAnn) {
         return new Accounts(
@@ -85,8 +90,11 @@ class PasswordsTest {
         IntStream.range(0, 50).forEach(i -> ask("host", "ann", "pw"));
         assertThat(finish()).isOne();
         assertLogin("ann", "pw", Verdict.RIGHT, 0);
-        assertLogin("ann", "guess", Verdict.WRONG, 1);
-        assertLogin("ann", "pw", Verdict.RIGHT, 1);
+        verdicts.clear();
+        ask("host", "ann", "guess");
+        ask("host", "ann", "pw");
+        assertThat(finish()).isOne();
+        assertThat(verdicts).containsExactly("ann WRONG", "ann RIGHT");
         accounts = accounts("other");
         assertLogin("ann", "pw", Verdict.WRONG, 1);
     }
@@ -111,6 +119,48 @@ class PasswordsTest {
         assertThat(finish()).isOne();
         pauses.remove(0).run();
         assertThat(finish()).isOne();
+    }
+
+    @Test
+    void manyHostsCostOneHashForEachPassword() {
+        passwords = withWorkers(4);
+        for (int i = 0; i < 300; i++) {
+            ask("a" + i, "ann", "pw");
+            ask("b" + i, "ann", "old");
+            ask("a" + i, "root", LONG);
+        }
+        assertThat(finish()).isEqualTo(3);
+        for (String verdict : List.of("ann RIGHT", "ann WRONG", "root RIGHT")) {
+            assertThat(verdicts).filteredOn(verdict::equals).hasSize(300);
+        }
+    }
+
+    @Test
+    void successAtAnotherHostEndsNoPause() {
+        ask("other", "ann", "pw");
+        IntStream.range(0, LoginQueue.FREE_FAILURES).forEach(i -> ask("host", "ann", "guess" + i));
+        finish();
+        verdicts.clear();
+        ask("host", "ann", "pw");
+        assertThat(verdicts).isEmpty();
+        pauses.remove(0).run();
+        assertThat(verdicts).containsExactly("ann RIGHT");
+    }
+
+    @Test
+    void unknownNamesShareNoResult() {
+        assertLogin("who", "guess", Verdict.WRONG, 1);
+        assertLogin("else", "guess", Verdict.WRONG, 1);
+    }
+
+    @Test
+    void onlyDifferentUsersAreCheckedInParallel() {
+        passwords = withWorkers(4);
+        IntStream.range(0, 10).forEach(i -> ask("host" + i, "ann", "guess" + i));
+        assertThat(work).hasSize(1);
+        IntStream.range(0, 10).forEach(i -> ask("host", "user" + i, "pw"));
+        assertThat(work).hasSize(4);
+        assertThat(finish()).isEqualTo(20);
     }
 
     @Test

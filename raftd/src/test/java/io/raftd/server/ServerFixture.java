@@ -169,7 +169,7 @@ final class ServerFixture {
                 new ArchiveRequests(
                         new ArchiveDirectory(new CrashableFiles()), Runnable::run, Runnable::run),
                 this::moved,
-                new Passwords(new LoginQueue(Runnable::run, (action, ms) -> action.run())),
+                new Passwords(new LoginQueue(List.of(Runnable::run), (action, ms) -> action.run())),
                 new RequestLimits(MAX_REQUEST),
                 () -> served++);
         service = new ClientService(

@@ -186,7 +186,7 @@ final class Incarnation implements NodeHost {
                 wire,
                 machine.journal(),
                 fsyncs,
-                new Passwords(new LoginQueue(Runnable::run, this::schedule)),
+                new Passwords(new LoginQueue(List.of(Runnable::run), this::schedule)),
                 null,
                 null);
     }

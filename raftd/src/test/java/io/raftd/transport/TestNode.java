@@ -150,7 +150,7 @@ final class TestNode implements AutoCloseable {
                                         input -> false,
                                         Assertions::fail),
                                 new Passwords(new LoginQueue(
-                                        Runnable::run, (action, ms) -> action.run())),
+                                        List.of(Runnable::run), (action, ms) -> action.run())),
                                 Duration.ZERO),
                         null,
                         Pool.ofCount("connections", MAX_CLIENTS),
