@@ -100,7 +100,8 @@ public enum Setting {
             "0",
             "8760h",
             "How long the token of an etcd client's login can start new calls. With 0, it lasts"
-                    + " until the password changes. Several clients never log in again."),
+                    + " until the password changes. Unlike in etcd, using a token does not renew"
+                    + " it, and several clients never log in again."),
     ACCEPT_PLAIN(
             null,
             null,
