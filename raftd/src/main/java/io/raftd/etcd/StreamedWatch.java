@@ -76,6 +76,12 @@ final class StreamedWatch implements Watcher {
         return withinRevision;
     }
 
+    /** By default etcd drops no revision unasked, so some of its clients are not ready for that. */
+    @Override
+    public boolean crossesGaps() {
+        return true;
+    }
+
     private void setWithinRevision(boolean within) {
         if (within != withinRevision) {
             withinRevision = within;

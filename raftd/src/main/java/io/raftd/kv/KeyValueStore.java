@@ -45,7 +45,7 @@ public final class KeyValueStore implements StateMachine {
     /** The hash seed of the store's counters: "store" in ASCII. */
     private static final long STORE_TAG = 0x73746f7265L;
 
-    /** How many revisions a new cluster skips by default. See {@link #forNewCluster()}. */
+    /** How many revisions a new cluster skips at least. See {@link #forNewCluster()}. */
     public static final long SKIPPED_REVISIONS = 1_000_000_000;
 
     private static final KeyTable NO_KEYS = new KeyTable();

@@ -194,9 +194,22 @@ final class StateLoader implements StateReader.Sink {
                         read.revision());
         KeySpace loaded = new KeySpace(
                 table, leases, changes, restored == null ? 0 : restored.before(), read.revision());
+        changes.forbidResumingBefore(afterLastReplacement(loaded));
         loaded.advance(read.appliedIndex(), read.clusterTimeMs());
         loaded.setAccounts(accounts);
         return new KeyValueStore(
                 space, heap, loaded, new Restores(loaded, restored, staging, importedAt), sessions);
+    }
+
+    /**
+     * Returns a revision after the last restore, import or start of a new cluster. The only trace
+     * of the latter is that the revision is high.
+     */
+    private long afterLastReplacement(KeySpace loaded) {
+        if (loaded.revision() >= KeyValueStore.SKIPPED_REVISIONS) {
+            return loaded.oldestRevision();
+        }
+        long restoredAt = restored == null ? 0 : restored.before() + 1;
+        return Math.max(restoredAt, importedAt) + 1;
     }
 }

@@ -23,6 +23,10 @@ public final class Watch {
     /** Whether the history went on without this watch, while its client did not read. */
     boolean overtaken;
 
+    /** The proof that is in progress, if the history has dropped {@link #next}. */
+    @Nullable
+    GapProof proof;
+
     /** The revision up to which a scan of the past has searched for this watch, or 0. */
     private long pastThrough;
 

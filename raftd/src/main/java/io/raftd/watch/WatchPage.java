@@ -31,7 +31,7 @@ public final class WatchPage {
     private final boolean fragment;
     private final Map<Object, Object> encodings = new HashMap<>(2);
 
-    private WatchPage(List<Change> changes, Position next, boolean fragment) {
+    WatchPage(List<Change> changes, Position next, boolean fragment) {
         this.fragment = fragment;
         this.changes = changes;
         this.next = next;

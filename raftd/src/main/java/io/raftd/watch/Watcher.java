@@ -18,6 +18,11 @@ public interface Watcher {
         return false;
     }
 
+    /** Returns whether the watch goes on past dropped revisions if it provably misses nothing. */
+    default boolean crossesGaps() {
+        return false;
+    }
+
     /** Reports that the watch has ended, because the changes before {@code oldest} are gone. */
     void compacted(long oldest);
 

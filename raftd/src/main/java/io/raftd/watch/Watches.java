@@ -88,17 +88,25 @@ public final class Watches {
         range.watches++;
         Watch watch =
                 new Watch(range, from == 0 ? reader.revision() + 1 : from, previous, feed, watcher);
-        if (watch.next.revision() < reader.oldestRevision()
-                && watch.next.revision() <= reader.revision()) {
-            watch.refused = true;
+        watch.refused = watch.next.revision() < reader.oldestRevision()
+                && watch.next.revision() <= reader.revision()
+                && !GapProof.isAllowed(watch, reader);
+        if (watch.refused || needsProof(watch)) {
             fallBehind(watch);
-        } else if (watch.next.revision() <= horizon()) {
+        } else {
+            start(watch);
+        }
+        return watch;
+    }
+
+    /** Has the changes from a watch's position on searched for it. */
+    private void start(Watch watch) {
+        if (watch.next.revision() <= horizon()) {
             unsettle(watch);
             resuming.add(watch);
         } else {
             settle(watch);
         }
-        return watch;
     }
 
     /** Returns the last revision that the scan of new changes has begun on. */
@@ -241,14 +249,18 @@ public final class Watches {
 
     /** Delivers one page of a watch that is behind. */
     void deliverPage(Watch watch, Quota quota) {
+        if (!watch.refused && needsProof(watch)) {
+            crossGap(watch, quota);
+            return;
+        }
+        watch.proof = null;
         Position last = watch.refused ? null : watch.readUpTo();
         if (last != null && watch.withinRevision) {
             last = last.atMost(Position.endOf(watch.next.revision()));
         }
         WatchPage page = last == null ? null : pages.read(watch, watch.next, last, quota);
         if (last == null || page == null) {
-            close(watch);
-            watch.watcher.compacted(store.reader().oldestRevision());
+            endAsCompacted(watch);
             return;
         }
         boolean due = !page.changes().isEmpty() || watch.withinRevision && !page.isFragment();
@@ -264,6 +276,40 @@ public final class Watches {
         if (due) {
             watch.watcher.changes(page);
         }
+    }
+
+    private boolean needsProof(Watch watch) {
+        StoreReader reader = store.reader();
+        return watch.next.revision() < reader.oldestRetained() && GapProof.isAllowed(watch, reader);
+    }
+
+    /** Takes a watch past the dropped revisions, or ends it. This may need several calls. */
+    private void crossGap(Watch watch, Quota quota) {
+        StoreReader reader = store.reader();
+        if (watch.proof == null || watch.proof.through() + 1 < reader.oldestRetained()) {
+            watch.proof = new GapProof(watch, reader, quota);
+        }
+        if (!watch.proof.advance(quota)) {
+            fallBehind(watch);
+            return;
+        }
+        WatchPage page = watch.proof.page();
+        watch.proof = null;
+        if (page == null) {
+            endAsCompacted(watch);
+            return;
+        }
+        quota.spend(page.bytes());
+        watch.next = page.next;
+        start(watch);
+        if (!page.changes().isEmpty()) {
+            watch.watcher.changes(page);
+        }
+    }
+
+    private void endAsCompacted(Watch watch) {
+        close(watch);
+        watch.watcher.compacted(store.reader().oldestRevision());
     }
 
     /** Returns the oldest revision that the node should keep for the watches. */
@@ -310,7 +356,7 @@ public final class Watches {
         }
 
         private void visit(Watch watch) {
-            long needed = watch.next.revision();
+            long needed = watch.proof == null ? watch.next.revision() : watch.proof.through() + 1;
             boolean stalled = watch.state == State.BEHIND
                     && watch.feed.isStalled(now, watch.withinRevision ? LONG_STALL_NS : STALL_NS);
             if (needed >= oldest && !stalled && !watch.refused) {

@@ -65,6 +65,11 @@ public final class DrivenStore {
         return ((TransactionResult) apply(puts)).revision();
     }
 
+    /** Continues as the first state of a new cluster. */
+    public void rebuild() {
+        store = store.forNewCluster();
+    }
+
     /** Runs the writes on another replica, and then installs that replica's snapshot. */
     public void installAfter(Runnable writes) throws IOException {
         KeyValueStore own = store;

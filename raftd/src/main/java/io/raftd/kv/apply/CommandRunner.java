@@ -147,6 +147,8 @@ public record CommandRunner(KeySpace keys, Restores restores)
     public Task<CommandResult> compact(Compact compact) {
         return quota -> {
             if (compact.revision() <= keys.oldestRevision()) {
+                // If a trim came first, the client is still told that it has compacted.
+                keys.history().forbidResumingBefore(compact.revision());
                 return new Declined(Cause.COMPACTED, keys.oldestRevision());
             }
             if (compact.revision() > keys.revision()) {

@@ -78,6 +78,8 @@ public final class History {
     /** The revision of the last {@link #compact}. Snapshots do not record it. */
     private long compacted;
 
+    private long oldestResumable;
+
     /** Creates the history of a store that does not keep one yet. */
     public History(HistorySpace space) {
         this(new ChangeLog(space), new Tombstones());
@@ -132,6 +134,7 @@ public final class History {
         firstChanged = revision + 1;
         borrowsFrom = log.end();
         compacted = 0;
+        oldestResumable = newOldest;
         evicted = null;
         squeezedMs = Long.MIN_VALUE;
         tombstones.forgetThrough(newest, 0);
@@ -184,6 +187,19 @@ public final class History {
 
     public long compacted() {
         return compacted;
+    }
+
+    /**
+     * Returns the revision from which changes were dropped only for their age or size, so that a
+     * watch may go on without them. It is not replicated, and snapshots do not record it.
+     */
+    public long oldestResumable() {
+        return oldestResumable;
+    }
+
+    /** Raises {@link #oldestResumable}. */
+    public void forbidResumingBefore(long revision) {
+        oldestResumable = Math.max(oldestResumable, revision);
     }
 
     public Tombstones tombstones() {
@@ -338,6 +354,7 @@ public final class History {
     public void compact(long revision) {
         dropBefore(revision);
         compacted = revision;
+        forbidResumingBefore(revision);
     }
 
     private void squeezeBefore(long revision) {

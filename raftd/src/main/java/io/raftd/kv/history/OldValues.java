@@ -29,8 +29,8 @@ public final class OldValues {
     private boolean reading;
     private boolean failed;
 
-    /** Whether the reader is a view. Otherwise it is an entry, for which all later ones wait. */
-    private boolean forView;
+    /** Whether the reader is a client. Otherwise it is an entry, for which all later ones wait. */
+    private boolean forClient;
 
     /** The keys that a reader comes to next. */
     public interface Upcoming {
@@ -47,9 +47,14 @@ public final class OldValues {
         this.base = base;
     }
 
+    /** Lets the entries that are being applied read the files first. */
+    public void yieldToEntries() {
+        forClient = true;
+    }
+
     /** Keeps the changes after the revision in the history, until the result is run. */
     public Runnable hold() {
-        forView = true;
+        yieldToEntries();
         return history.hold(revision + 1);
     }
 
@@ -128,7 +133,7 @@ public final class OldValues {
         reading = true;
         fileReads++;
         history.log.reads.submit(
-                !forView,
+                !forClient,
                 (sequential, scattered) -> {
                     running.run(wanted, sequential, scattered, new Quota(READ_WORK));
                     return running.heapBytes();

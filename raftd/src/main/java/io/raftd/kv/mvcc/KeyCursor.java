@@ -107,7 +107,7 @@ public final class KeyCursor {
         return resolved;
     }
 
-    private long position() {
+    long position() {
         return requireNonNull(current).cell().position();
     }
 

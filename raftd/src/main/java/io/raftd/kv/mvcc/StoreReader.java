@@ -55,6 +55,11 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.oldestReadable();
     }
 
+    /** See {@link io.raftd.kv.history.History#oldestResumable}. */
+    public long oldestResumable() {
+        return keys.history().oldestResumable();
+    }
+
     /** Returns the oldest revision that {@link #keys} can show. */
     public long oldestViewable() {
         return keys.oldestViewable();
@@ -111,11 +116,20 @@ public final class StoreReader implements StateMachine.Answer {
      * @param revision 0 for the newest revision, or from {@link #oldestViewable} on
      */
     public KeyView keys(long revision) {
+        return new KeyView(at(revision), live.counts);
+    }
+
+    /** Starts to look up one key, at a revision as for {@link #keys}. */
+    public KeyLookup lookUp(byte[] key, long revision) {
+        return new KeyLookup(at(revision), key);
+    }
+
+    private KeysAt at(long revision) {
         if (revision != 0 && (revision < oldestViewable() || revision > revision())) {
             throw new IllegalArgumentException("revision " + revision + " is not within "
                     + oldestViewable() + " to " + revision());
         }
-        return new KeyView(keys.at(revision), live.counts);
+        return keys.at(revision);
     }
 
     /**
