@@ -23,7 +23,7 @@ _raftctl_takes() {
     'status:--interval') values='' ;;
     'doctor:--max-lag') values='' ;;
     'dashboard:--refresh') values='' ;;
-    'dashboard:--view') values='' ;;
+    'dashboard:--view') values='overview elections network log events speed locks keys clients' ;;
     'dashboard:--record') values='@files' ;;
     'dashboard:--replay') values='@files' ;;
     'elections history:--data-dir') values='@directories' ;;
@@ -706,10 +706,10 @@ _raftctl_place() {
         options+=' --trials --keep'
         ;;
     'context')
-        verbs='list add use show'
+        verbs='list add remove use show'
         ;;
     'context add')
-        options+=' --production'
+        options+=' --production --force'
         ;;
     'shell')
         options+=' -f --file --no-history'
@@ -788,7 +788,7 @@ _raftctl_place() {
         verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
         ;;
     'help context')
-        verbs='list add use show'
+        verbs='list add remove use show'
         ;;
     esac
 }

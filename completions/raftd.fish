@@ -3,6 +3,8 @@
 # Prints the values of option $argv[2] of verb $argv[1]. Fails if the option takes no value.
 function __raftd_takes
     switch "$argv[1]:$argv[2]"
+        case 'stop:--timeout'
+            echo ''
         case '*:--config'
             echo '@files'
         case '*:--id'
@@ -90,6 +92,8 @@ end
 function __raftd_verbs
     switch "$argv[1]"
         case ''
+            printf '%s\t%s\n' start 'Start the node in the background, unless it already runs'
+            printf '%s\t%s\n' stop 'Stop the node of a data directory, and wait until it is gone'
             printf '%s\t%s\n' check 'Check the configuration, directory, port, clock and disk'
     end
 end
@@ -97,13 +101,22 @@ end
 # Prints the options of verb $argv[1].
 function __raftd_options
     switch "$argv[1]"
+        case 'stop'
+            printf '%s\t%s\n' -h 'Show this help'
+            printf '%s\t%s\n' --help 'Show this help'
+            printf '%s\t%s\n' -V 'Print the version'
+            printf '%s\t%s\n' --version 'Print the version'
+            printf '%s\t%s\n' --config 'Read settings from a TOML file'
+            printf '%s\t%s\n' --data 'The data directory of this node'
+            printf '%s\t%s\n' --timeout 'Fail if the node has not ended by then'
+            return
     end
     printf '%s\t%s\n' -h 'Show this help'
     printf '%s\t%s\n' --help 'Show this help'
     printf '%s\t%s\n' -V 'Print the version'
     printf '%s\t%s\n' --version 'Print the version'
     printf '%s\t%s\n' --config 'Read settings from a TOML file'
-    printf '%s\t%s\n' --detach 'Run the node in the background'
+    printf '%s\t%s\n' --detach 'Like `raftd start`, but fail if the node already runs'
     printf '%s\t%s\n' --id 'The name of this node in the cluster'
     printf '%s\t%s\n' --listen 'The address at which this node accepts connections from other nodes and clients'
     printf '%s\t%s\n' --advertise 'The address that other nodes and clients use to reach this node'

@@ -103,7 +103,7 @@ class PlaygroundTest {
         Files.createDirectories(playground.running().resolve("obstacle"));
         NodeLauncher.Settings settings =
                 new NodeLauncher.Settings(daemon, Duration.ofMillis(10), progress -> {});
-        assertThatThrownBy(() -> NodeLauncher.start(playground, List.of(n1), settings))
+        assertThatThrownBy(() -> NodeLauncher.start(playground, List.of(n1), settings, null))
                 .isInstanceOf(PlaygroundException.class)
                 .hasMessage("cannot delete " + playground.running() + ": Directory not empty");
     }
