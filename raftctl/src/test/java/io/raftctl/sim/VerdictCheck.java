@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SeededRandom;
@@ -52,9 +53,30 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                 health);
         reasons.forEach(reason -> checkBlame(reason, health));
         checkNamed(health);
+        checkVoters(health);
         if (random.withProbability(0.4)) {
             checkTolerance(health);
         }
+    }
+
+    /**
+     * During a change, a quorum is one of the old or of the new voters, and never of their union.
+     */
+    private void checkVoters(Workstation.Result health) {
+        int counted = health.json().getAsJsonObject("quorum").get("voters").getAsInt();
+        List<Configuration> known = truth.world().nodes().stream()
+                .map(SimNode::lastStatus)
+                .filter(status -> status != null && status.membership().index() > 0)
+                .map(status -> status.membership().configuration())
+                .toList();
+        Violation.unless(
+                known.stream().noneMatch(Configuration::isJoint)
+                        || known.stream()
+                                .flatMap(each -> Stream.of(each.current(), each.old()))
+                                .anyMatch(half -> half != null && half.voters().size() == counted),
+                "The verdict counts %d voters, which no configuration has: %s",
+                counted,
+                health);
     }
 
     /** The alarm for a damaged snapshot outlasts the repair. */
