@@ -41,6 +41,12 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
                 && !(etcd instanceof EtcdSnapshot snapshot && snapshot.hasChange(sample));
     }
 
+    /** Returns whether etcd may have had the imported keys, in a history that cannot be seen. */
+    private boolean mayHaveForgotten() {
+        return etcd.revision() > revision
+                && !(etcd instanceof EtcdSnapshot snapshot && snapshot.compacted() <= revision);
+    }
+
     private boolean isImported(KeyValue copy) {
         return copy.getCreateRevision() <= revision;
     }
@@ -70,7 +76,7 @@ record EarlierImport(Globals globals, KeySource etcd, ImportTarget target, long 
      * @param remedy how to get an exact copy
      */
     void checkMerge(String reason, String remedy) {
-        if (revision == 0 || isFromAnotherEtcd()) {
+        if (revision == 0 || !mayHaveForgotten() && isFromAnotherEtcd()) {
             return;
         }
         List<String> kept = new ArrayList<>();

@@ -49,6 +49,7 @@ final class EtcdSnapshot implements KeySource {
     private final Map<byte[], Extent> index = new TreeMap<>(Arrays::compareUnsigned);
     private final Map<Long, Long> leases = new TreeMap<>();
     private final AccountList.Builder accounts = AccountList.newBuilder();
+    private long compacted;
     private long revision = 1;
 
     /** Receives the progress of a pass over the file, in bytes. */
@@ -94,7 +95,8 @@ final class EtcdSnapshot implements KeySource {
         // A compaction may have removed the newest change, if that was a deletion.
         file.forEach("meta", (key, value, place) -> {
             if (text(key).endsWith("CompactRev")) {
-                revision = Math.max(revision, revision(value, place));
+                compacted = Math.max(compacted, revision(value, place));
+                revision = Math.max(revision, compacted);
             }
         });
         file.forEach("lease", (key, value, place) -> addLease(value, place));
@@ -184,6 +186,10 @@ final class EtcdSnapshot implements KeySource {
     /** Returns whether this is a backup, and not the working file of a member. */
     boolean hasChecksum() {
         return file.hasChecksum();
+    }
+
+    long compacted() {
+        return compacted;
     }
 
     boolean lacksMetaPage() {

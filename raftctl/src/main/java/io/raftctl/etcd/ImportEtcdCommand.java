@@ -165,6 +165,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             return merge(origin, target, raftd.obstacle());
         }
         if (earlier.isFromAnotherEtcd()) {
+            earlier.checkMerge("it may be of another etcd", START_ANEW);
             return merge(origin, target, "raftd has the import of another etcd");
         }
         RestoreSteps steps =

@@ -347,6 +347,18 @@ class ImportEtcdIT {
     }
 
     @Test
+    void refusesIfACompactionHidesWhetherTheRehearsalWasOfThisEtcd() throws Exception {
+        try (GrpcClient raftd = connect(daemons)) {
+            assertThat(importFile(rehearsal().backup(), "").exit()).isZero();
+            SampleDatabase later =
+                    new SampleDatabase(1).bump(10).put("new", "", 0).compactedAt(10);
+            assertFailed(importFile(later.backup(), "--yes"), 6, "'old'", "--merge");
+            put(raftd, bytes("mine"), ByteString.EMPTY, 0);
+            assertFailed(importFile(later.backup(), "--yes"), 6, "'old'", "--merge");
+        }
+    }
+
+    @Test
     void replacesARehearsalOfWhichEtcdHasDeletedEveryKey() throws Exception {
         try (GrpcClient raftd = connect(daemons)) {
             SampleDatabase etcd = rehearsal();
