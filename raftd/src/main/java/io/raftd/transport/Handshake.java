@@ -124,6 +124,14 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         listener.onHello(hello);
         checkTarget(hello);
+        if (!hello.getCluster().isEmpty() && listener.local.cluster() == null) {
+            // This is normal while a cluster forms. If it lasts, the caller warns.
+            RejectHandler.send(
+                    ctx.channel(),
+                    ErrorCode.MISMATCH,
+                    listener.local.self().node() + " belongs to no cluster yet");
+            return;
+        }
         switch (hello.getPurpose()) {
             case CLIENT, RELAY -> {
                 logIn(ctx, hello, sender, charge(ctx, hello, sender));
@@ -194,11 +202,9 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         UUID cluster = listener.local.cluster();
         if (!hello.getCluster().isEmpty()
-                && (cluster == null || !hello.getCluster().equals(Uuids.bytes(cluster)))) {
-            throw mismatch(
-                    cluster == null
-                            ? self.node() + " belongs to no cluster yet"
-                            : self.node() + " belongs to another cluster, " + cluster);
+                && cluster != null
+                && !hello.getCluster().equals(Uuids.bytes(cluster))) {
+            throw mismatch(self.node() + " belongs to another cluster, " + cluster);
         }
     }
 

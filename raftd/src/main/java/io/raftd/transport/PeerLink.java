@@ -86,6 +86,9 @@ final class PeerLink implements ForwardingLink {
     /** Whether the last logged problem may only have been a peer that starts later. */
     private boolean wasEarly;
 
+    /** Whether the last refusal was a mismatch, as from a founder that has no cluster yet. */
+    private boolean mismatched;
+
     private int failures;
     private int unanswered;
     private int peerLevel;
@@ -333,7 +336,7 @@ final class PeerLink implements ForwardingLink {
         ready = null;
         connection = null;
         boolean early = lostAt == null
-                && REFUSED.stream().anyMatch(why::contains)
+                && (mismatched || REFUSED.stream().anyMatch(why::contains))
                 && dialer.loop().ticker().nanoTime() - createdAt < START_NANOS;
         if (!closed && (!why.equals(problem) || early != wasEarly)) {
             log.atLevel(early ? Level.INFO : Level.WARN).log("no connection to {}: {}", name, why);
@@ -501,6 +504,7 @@ final class PeerLink implements ForwardingLink {
                 PeerLink.this.refused = true;
                 Refused refused = Refused.parseFrom(frame.header());
                 ErrorCode code = ErrorCode.of(refused.getCode());
+                mismatched = code == ErrorCode.MISMATCH;
                 if (code == ErrorCode.REMOVED) {
                     dialer.events().removed(name);
                 }
