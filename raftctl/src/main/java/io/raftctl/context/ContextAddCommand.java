@@ -62,6 +62,11 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
                         json -> json.put("name", name)
                                 .put("file", file.path().toString())
                                 .put("unchanged", unchanged));
+        if (old != null && old.production() && !production) {
+            globals()
+                    .say("warning: " + name
+                            + " is no longer marked as production; --production keeps that");
+        }
         if (!file.current().equals(name)) {
             globals().say("  next: raftctl context use " + ShellWord.of(name));
         }

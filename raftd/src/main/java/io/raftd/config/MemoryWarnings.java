@@ -17,11 +17,21 @@ public final class MemoryWarnings {
 
     /** Returns the warnings for this process. The launcher passes on the container's limit. */
     public static List<Warning> of(DaemonConfig config) {
-        return of(
+        long heap = Runtime.getRuntime().maxMemory();
+        List<Warning> warnings = of(
                 config.id(),
                 config.limits().state(),
-                Runtime.getRuntime().maxMemory(),
+                heap,
                 Long.getLong("raftd.memoryLimitMiB", 0) << 20);
+        // No connection gets all of the memory for requests.
+        int maxRequest = config.limits().maxRequest();
+        if (2L * maxRequest > new MemoryPlan(heap).requests()) {
+            warnings.add(warning(
+                    "the heap of " + config.id() + " is too small for requests of "
+                            + Phrases.size(maxRequest),
+                    "lower --max-request, or raise -Xmx in RAFTD_JAVA_OPTS"));
+        }
+        return warnings;
     }
 
     static List<Warning> of(String node, StateBudget state, long heap, long containerLimit) {
