@@ -14,7 +14,8 @@ append_to_log='exec >/dev/null 2>&1
 while IFS= read -r line || [ -n "$line" ]; do printf "%s\n" "$line" >>"$1"; done'
 
 # Runs a command without the caller's further descriptors, such as the one that flock has locked.
-# One stays open if an argument names it, as in --config /dev/fd/63. dash can close only 3 to 9.
+# One stays open if an argument names it, as in --config /dev/fd/63. A configuration file may name
+# any, so with one, --detach closes only those with a lock. dash can close only 3 to 9.
 # shellcheck disable=SC2016 # the other shell expands it
 close_descriptors='highest=9
 ! (PATH=/dev/null && exec 99>&-) 2>/dev/null || highest=999999999
@@ -22,6 +23,9 @@ for fd in /proc/$$/fd/* /dev/fd/*; do
     fd=${fd##*/}
     case $fd in [012] | *[!0-9]*) continue ;; esac
     case "$* " in */fd/"$fd "*) continue ;; esac
+    case "$*" in *" --detach"*" --config"* | *" --config"*" --detach"*)
+        grep -qs ^lock: "/proc/$$/fdinfo/$fd" || continue ;;
+    esac
     [ "$fd" -gt $highest ] || eval "exec $fd>&-"
 done
 exec "$@"'

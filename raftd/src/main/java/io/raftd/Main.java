@@ -78,8 +78,10 @@ public final class Main {
             }
             if (invocation.detach() != Detachment.isAwaited()) {
                 throw ExitException.usage(
-                        "start and --detach work only through the launcher",
-                        "run bin/raftd, with start as its first argument");
+                        invocation.verb() == Verb.START
+                                ? "start must be the launcher's first argument"
+                                : "--detach works only as an option of the launcher",
+                        "raftd start OPTIONS");
             }
         } catch (ExitException e) {
             warnings.forEach(Main::warn);

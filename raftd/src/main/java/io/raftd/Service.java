@@ -200,6 +200,7 @@ final class Service {
      */
     private synchronized void writePid() {
         try {
+            pid.clear();
             ready.clear();
             pid.write(Long.toString(ProcessHandle.current().pid()));
         } catch (ExitException e) {

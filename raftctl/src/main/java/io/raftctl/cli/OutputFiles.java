@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.files.AtomicFile;
+import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 
@@ -36,6 +37,10 @@ public final class OutputFiles {
                     .withNext("add --overwrite to replace it");
         }
         try {
+            if (FileKind.of(name) == FileKind.CLOSED) {
+                throw Failure.usage(name + " is not open for writing")
+                        .withNext("choose another file name");
+            }
             return name.toRealPath();
         } catch (IOException e) {
             throw failed(name, e);

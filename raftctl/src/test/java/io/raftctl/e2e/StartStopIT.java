@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.cluster.TestHost;
+import io.raftd.storage.file.DirectoryLock;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -114,11 +117,41 @@ class StartStopIT extends ScriptedNode {
     }
 
     @Test
+    void descriptorThatOnlyTheConfigurationNamesIsKeptOrRefused() {
+        succeed("echo 'log-file = \"/dev/fd/7\"' >toml; echo kept >input");
+        assertFails(start + " --ready-file /dev/fd/7 7<input", 2, "is not open for writing");
+        assertFails(start + " --ready-file /dev/fd/777", 2, "is not open for writing");
+        succeed("flock lock " + node + " --config toml --detach 7>messages && flock -n lock true");
+        assertThat(dir.resolve("messages")).content().contains("ready, listening");
+    }
+
+    @Test
+    void onlyTheFirstOfTwoStopsSignals() throws IOException {
+        succeed(start);
+        try (FileChannel first =
+                FileChannel.open(dir.resolve("n1/.raftd"), StandardOpenOption.WRITE)) {
+            assertThat(first.tryLock(DirectoryLock.LOCKED_BYTES, 1, false)).isNotNull();
+            assertFails(STOP + " --timeout 1s", 64, "still holds");
+        }
+        assertFails("mkdir copy; ln n1/.raftd copy; raftd stop --data copy", 64, "has hard links");
+        assertThat(log).content().doesNotContain("stopping");
+        succeed(STOP);
+    }
+
+    @Test
+    void checkWarnsOfRequestsThatTheHeapCannotTake() {
+        assertThat(succeed("RAFTD_JAVA_OPTS=-Xmx96m " + node + " check --max-request 7MiB")
+                        .err())
+                .contains("too small for requests of 7 MiB");
+    }
+
+    @Test
     void filesOfARunningNodeStay() {
         succeed(start + " --ready-file ready");
         String other = start.replace("--data n1", "--data other");
         assertFails(other + " --ready-file ready", 67, "is in use by");
         assertFails(elsewhere(other), 2, "belongs to process " + nodes().get(0));
+        assertFails("cp pid unlocked; mv unlocked pid; " + elsewhere(other), 2, "belongs to");
         assertThat(dir.resolve("pid")).hasContent(nodes().get(0).toString());
         assertThat(dir.resolve("ready")).exists();
     }
@@ -130,6 +163,10 @@ class StartStopIT extends ScriptedNode {
         assertFails(
                 start + " --config notes --endpoints-file notes", 2, "also the file of --config");
         assertFails(start + " --ready-file n1/lock", 2, "collide with the node's data");
+        assertFails(
+                "echo secret >key; ln -s key link; " + start + " --endpoints-file link",
+                2,
+                "would be lost");
         assertFails(start + " --ready-file pipe", 2, "is a named pipe");
         assertFails(start + " --ready-file tmp", 2, "is not a regular file");
         assertThat(dir.resolve("notes")).hasContent("#\n#");

@@ -4,6 +4,7 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.storage.file.DirectoryLock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param state null if it has noted none
  */
 record DirectoryHolder(
-        @Nullable LocalProcess process, @Nullable RunState state) {
+        Path lock, @Nullable LocalProcess process, @Nullable RunState state) {
     /** Returns the holder, or null if the directory is free or absent. */
     static @Nullable DirectoryHolder of(Path data) throws IOException {
         for (Path file : DirectoryLock.files(data)) {
@@ -31,11 +32,24 @@ record DirectoryHolder(
                         ? FileLocks.owner(file)
                         : ProcessHandle.of(content.pid()).map(LocalProcess::new);
             }
+            if (owner.isPresent() && isCopy(file, owner.get())) {
+                throw new ExitException(
+                        ExitCode.IN_USE,
+                        data + " has hard links to the directory of " + owner.get(),
+                        "give --data that directory, or a copy without hard links");
+            }
             boolean isOwnNote = owner.isPresent() && owner.get().ownPid() == content.pid();
             return new DirectoryHolder(
-                    owner.orElse(null), isOwnNote ? RunState.parse(content.note()) : null);
+                    file, owner.orElse(null), isOwnNote ? RunState.parse(content.note()) : null);
         }
         return null;
+    }
+
+    /** Returns whether the owner has opened this lock in another directory, as after cp -al. */
+    private static boolean isCopy(Path lock, LocalProcess owner) throws IOException {
+        return (int) Files.getAttribute(lock, "unix:nlink") > 1
+                && owner.hasOpen(open -> Files.isSameFile(open, lock)
+                        && !Files.isSameFile(owner.directoryOf(open), lock.resolveSibling(".")));
     }
 
     boolean is(RunState.Phase phase) {

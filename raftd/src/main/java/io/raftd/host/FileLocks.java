@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks the kernel who has locked a file exclusively. See proc_locks(5). */
+/** Asks the kernel who has locked the start of a file exclusively. See proc_locks(5). */
 final class FileLocks {
     private static final Path TABLE = Path.of("/proc/locks");
     private static final Pattern ROW =
-            Pattern.compile("\\d+: POSIX +\\w+ +WRITE +([1-9]\\d*) +(\\w+:\\w+):(\\d+) .*");
+            Pattern.compile("\\d+: POSIX +\\w+ +WRITE +([1-9]\\d*) +(\\w+:\\w+):(\\d+) 0 .*");
 
     private record Lock(LocalProcess owner, String device, long inode) {}
 
@@ -28,7 +28,7 @@ final class FileLocks {
     /** Tests for another process's lock. This would release a lock of this process. */
     static boolean isLocked(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
-            return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+            return channel.tryLock(0, 1, true) == null;
         } catch (NoSuchFileException absent) {
             return false;
         }

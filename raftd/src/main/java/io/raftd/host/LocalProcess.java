@@ -61,6 +61,11 @@ record LocalProcess(ProcessHandle handle) {
         }
     }
 
+    /** Returns the directory of an open file, also if the process has mounts of its own. */
+    Path directoryOf(Path descriptor) throws IOException {
+        return file("root" + Files.readSymbolicLink(descriptor)).resolveSibling(".");
+    }
+
     private String status(String field) {
         return read("status")
                 .lines()

@@ -8,16 +8,24 @@ import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the files which a node is told to write destroy nothing. */
 public final class OutputPaths {
     private static final List<Setting> SETTINGS =
             List.of(Setting.LOG_FILE, Setting.PID_FILE, Setting.READY_FILE, Setting.ENDPOINTS_FILE);
+
+    /** The start of a pid, ready or endpoints file, or what a power loss leaves of one. */
+    private static final Pattern OWN_TEXT =
+            Pattern.compile("(?s)\\x00*|\\d{1,9}\n?|raftd ready .*|# raftd writes .*");
 
     private OutputPaths() {}
 
@@ -38,8 +46,16 @@ public final class OutputPaths {
                     case STREAM -> null;
                     case PIPE -> setting == Setting.LOG_FILE ? null : "is a named pipe";
                     case OTHER -> "is not a regular file";
+                    case CLOSED ->
+                        "is not open for writing; raftd start keeps only the descriptors that its arguments name";
                     case ABSENT, REGULAR ->
-                        collision(setting, real(path), real(DaemonConfig.data(options)), uses);
+                        setting != Setting.LOG_FILE && linksToOtherText(path)
+                                ? "links to something else, which would be lost"
+                                : collision(
+                                        setting,
+                                        real(path),
+                                        real(DaemonConfig.data(options)),
+                                        uses);
                 };
             } catch (IOException e) {
                 problem = "cannot be used: " + FileProblem.reason(e);
@@ -60,6 +76,16 @@ public final class OutputPaths {
         }
         String other = uses.put(file, setting.flag());
         return other == null ? null : "is also the file of " + other;
+    }
+
+    private static boolean linksToOtherText(Path path) throws IOException {
+        if (!Files.isSymbolicLink(path) || !Files.exists(path)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(path)) {
+            return !OWN_TEXT.matcher(new String(in.readNBytes(64), StandardCharsets.ISO_8859_1))
+                    .matches();
+        }
     }
 
     private static Path real(Path path) throws IOException {

@@ -7,9 +7,11 @@ import io.raftd.storage.file.DirectoryLock;
 import io.raftd.text.Phrases;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -41,7 +43,7 @@ public final class StopCommand {
         }
     }
 
-    private String stop(DirectoryHolder holder) {
+    private String stop(DirectoryHolder holder) throws IOException {
         LocalProcess process = holder.process();
         if (process == null) {
             throw failure(
@@ -50,13 +52,29 @@ public final class StopCommand {
         }
         holder.requireAwake(data);
         boolean isNode = process.isNode();
-        // A second signal would cut a graceful stop short.
-        boolean signals = isNode && !holder.is(RunState.Phase.STOPPING);
-        if (signals && !process.handle().destroy() && !process.isGone()) {
+        // A second signal would cut a graceful stop short. So only one command sends it.
+        try (FileChannel turn = holder.state() != null && Files.isWritable(holder.lock())
+                ? FileChannel.open(holder.lock(), StandardOpenOption.WRITE)
+                : null) {
+            boolean first =
+                    turn == null || turn.tryLock(DirectoryLock.LOCKED_BYTES, 1, false) != null;
+            if (isNode && first && !holder.is(RunState.Phase.STOPPING)) {
+                signal(process);
+            }
+            awaitEnd(holder, process, isNode);
+        }
+        return isNode ? "stopped " + process + " on " + data : "no node runs on " + data;
+    }
+
+    private static void signal(LocalProcess process) {
+        if (!process.handle().destroy() && !process.isGone()) {
             String user = process.handle().info().user().orElse("another user");
             throw failure(
                     "no permission to signal " + process + ", which runs as " + user, AS_OWNER);
         }
+    }
+
+    private void awaitEnd(DirectoryHolder holder, LocalProcess process, boolean isNode) {
         Polling polling = new Polling(timeout);
         while (!process.isGone()) {
             holder.requireAwake(data);
@@ -64,7 +82,6 @@ public final class StopCommand {
                 throw late(process, isNode);
             }
         }
-        return isNode ? "stopped " + process + " on " + data : "no node runs on " + data;
     }
 
     private ExitException late(LocalProcess process, boolean isNode) {

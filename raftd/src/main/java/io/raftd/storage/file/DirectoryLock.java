@@ -36,6 +36,9 @@ public final class DirectoryLock implements Closeable {
      */
     static final String HIDDEN = ".raftd";
 
+    /** The range that is locked. Those who stop the holder take turns by the byte after it. */
+    public static final long LOCKED_BYTES = 1 << 20;
+
     private static final int MAX_BYTES = 1024;
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,9})\n?(.*)");
 
@@ -113,9 +116,9 @@ public final class DirectoryLock implements Closeable {
 
     private void hold(Path root, FileChannel channel, boolean shared) throws IOException {
         held.add(channel);
-        if (channel.tryLock(0, Long.MAX_VALUE, shared) == null) {
+        if (channel.tryLock(0, LOCKED_BYTES, shared) == null) {
             // A reader leaves the id of the last node in the file.
-            boolean isRead = !shared && channel.tryLock(0, Long.MAX_VALUE, true) != null;
+            boolean isRead = !shared && channel.tryLock(0, LOCKED_BYTES, true) != null;
             long pid = read(channel).pid;
             throw inUse(
                     root, isRead || pid < 0 ? "another process" : "raftd (process " + pid + ")");
