@@ -44,7 +44,12 @@ final class Replay {
     }
 
     Replay until(String scene) {
-        int end = Objects.requireNonNull(index.scenes().get(scene));
+        return until(scene, 0);
+    }
+
+    /** Stops some polls before a scene. */
+    Replay until(String scene, int before) {
+        int end = Objects.requireNonNull(index.scenes().get(scene)) - before;
         polls.subList(played, end).forEach(poll -> dashboard.on(new UiEvent.Polled(poll)));
         played = end;
         return this;

@@ -35,7 +35,28 @@ class SplitBrainTest {
         }
         Replay fork = new Replay(NAME).until("split").type("f");
         checks.add(fork.golden("split-fork", fork.screens()));
+        checks.add(Replay.golden(Sources.ROOT.resolve("raftctl/docs/split-brain.svg"), movie()));
         return checks;
+    }
+
+    /** Returns the README's moving picture. */
+    private static String movie() throws IOException {
+        SvgMovie movie = new SvgMovie();
+        Replay replay = new Replay(NAME);
+        movie.add(frame(replay.until("two-leaders", 8)), 1);
+        movie.add(frame(replay.until("two-leaders", 6)), 2);
+        movie.add(frame(replay.until("two-leaders", 1)), 1);
+        movie.add(frame(replay.until("two-leaders")), 4);
+        // The recording keeps the logs only at its scenes.
+        movie.add(frame(replay.type("f")), 3);
+        movie.add(frame(replay.until("split").type("f")), 3);
+        movie.add(frame(replay.until("healed")), 3);
+        movie.add(frame(replay.type("1")), 5);
+        return movie.document();
+    }
+
+    private static String frame(Replay replay) {
+        return SvgScreen.of(replay.dashboard, 100, 26, SvgScreen.Theme.DARK);
     }
 
     private static void draw(Replay replay, String name, SvgScreen.Theme theme) throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,7 +65,14 @@ class DocumentationTest {
         List<List<String>> measured = new ArrayList<>(figures(page, "### Rates"));
         measured.addAll(figures(page, "### Memory and time"));
 
-        assertThat(figures(README, "## Speed")).hasSize(8).isSubsetOf(measured);
+        // The README has raftd's first column, and those of the peers.
+        assertThat(figures(README, "## Speed"))
+                .hasSize(6)
+                .isSubsetOf(measured.stream()
+                        .map(row -> Stream.concat(
+                                        row.stream().limit(1), row.stream().skip(3))
+                                .toList())
+                        .toList());
     }
 
     private static List<List<String>> figures(Path page, String heading) throws IOException {
