@@ -225,7 +225,7 @@ final class StartupCheck {
             metricsPort();
         } catch (IOException notBound) {
             String node = PortProbe.node(address);
-            if (PortProbe.isThisNode(config, node)) {
+            if (config.isNamed(node)) {
                 good("address " + config.listen() + " is in use by this node, which is running");
             } else {
                 bad(

@@ -233,6 +233,12 @@ public record DaemonConfig(
                         "correct one of them, unless the port is forwarded");
     }
 
+    /** Returns whether this is the node's id, or the name in its certificate. */
+    public boolean isNamed(@Nullable String name) {
+        return id.equals(name)
+                || tls != null && tls.certificate().status().getName().equals(name);
+    }
+
     public Endpoint listen() {
         return addresses.listen;
     }

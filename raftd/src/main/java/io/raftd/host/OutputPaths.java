@@ -47,7 +47,8 @@ public final class OutputPaths {
                     case PIPE -> setting == Setting.LOG_FILE ? null : "is a named pipe";
                     case OTHER -> "is not a regular file";
                     case CLOSED ->
-                        "is not open for writing; raftd start keeps only the descriptors that its arguments name";
+                        "is not open for writing; raftd start keeps only the"
+                                + " descriptors that its arguments name";
                     case ABSENT, REGULAR ->
                         setting != Setting.LOG_FILE && linksToOtherText(path)
                                 ? "links to something else, which would be lost"

@@ -43,18 +43,6 @@ public final class PortProbe {
         }
     }
 
-    /** Returns whether the configured node answers at its address. */
-    static boolean isThisNode(DaemonConfig config) {
-        return isThisNode(config, node(config.bindAddress()));
-    }
-
-    /** Returns whether a result of {@link #node} names the configured node. */
-    public static boolean isThisNode(DaemonConfig config, @Nullable String node) {
-        return config.id().equals(node)
-                || config.tls() != null
-                        && config.tls().certificate().status().getName().equals(node);
-    }
-
     /** Throws ExitException if the node's address cannot be bound. */
     public static void requireFree(DaemonConfig config) {
         try (ServerSocket socket = new ServerSocket()) {

@@ -4,7 +4,6 @@ import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.host.RunState.Phase;
-import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.text.ShellWord;
@@ -32,11 +31,11 @@ public final class StartCommand {
     public @Nullable DiskFiles openUnlessRunning(Supplier<DiskFiles> open) {
         Polling polling = new Polling(TIMEOUT);
         while (true) {
-            StorageFailure inUse;
+            RuntimeException inUse;
             try {
                 return open.get();
-            } catch (StorageFailure failure) {
-                if (failure.kind() != StorageFailure.Kind.IN_USE) {
+            } catch (RuntimeException failure) {
+                if (ExitCode.of(failure) != ExitCode.IN_USE) {
                     throw failure;
                 }
                 inUse = failure;
@@ -69,7 +68,7 @@ public final class StartCommand {
             return false;
         }
         if (state == null) {
-            return ownsDirectory() && PortProbe.isThisNode(config);
+            return ownsDirectory() && config.isNamed(PortProbe.node(config.bindAddress()));
         }
         String wanted = RunState.of(state.phase(), config).node();
         if (!state.node().equals(wanted)) {

@@ -90,7 +90,8 @@ public final class StopCommand {
         return isNode
                 ? failure(
                         problem,
-                        "read its messages; if it is writing lost files anew, run this command again",
+                        "read its messages; if it is writing lost files anew,"
+                                + " run this command again",
                         "otherwise: kill -KILL " + process.pid())
                 : failure(
                         problem + ", and is not raftd",
