@@ -32,6 +32,21 @@ _raftctl_takes() {
     'elections watch:--since') values='' ;;
     'elections watch:--until') values='' ;;
     'elections watch:--data-dir') values='@directories' ;;
+    'log show:--node') values='@members' ;;
+    'log show:--data-dir') values='@directories' ;;
+    'log show:--from') values='' ;;
+    'log show:--to') values='' ;;
+    'log show:--last') values='' ;;
+    'log show:--since') values='' ;;
+    'log show:--prefix') values='' ;;
+    'log show:--by') values='' ;;
+    'log stats:--node') values='@members' ;;
+    'log stats:--data-dir') values='@directories' ;;
+    'log compare:--data-dir') values='@directories' ;;
+    'log verify:--node') values='@members' ;;
+    'log verify:--data-dir') values='@directories' ;;
+    'log repair:--data-dir') values='@directories' ;;
+    'log rebuild:--data-dir') values='@directories' ;;
     'kv put:--file') values='@files' ;;
     'kv put:--ttl') values='' ;;
     'kv get:--at') values='' ;;
@@ -110,21 +125,6 @@ _raftctl_takes() {
     'events:--since') values='' ;;
     'events:--until') values='' ;;
     'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot' ;;
-    'log show:--node') values='@members' ;;
-    'log show:--data-dir') values='@directories' ;;
-    'log show:--from') values='' ;;
-    'log show:--to') values='' ;;
-    'log show:--last') values='' ;;
-    'log show:--since') values='' ;;
-    'log show:--prefix') values='' ;;
-    'log show:--by') values='' ;;
-    'log stats:--node') values='@members' ;;
-    'log stats:--data-dir') values='@directories' ;;
-    'log compare:--data-dir') values='@directories' ;;
-    'log verify:--node') values='@members' ;;
-    'log verify:--data-dir') values='@directories' ;;
-    'log repair:--data-dir') values='@directories' ;;
-    'log rebuild:--data-dir') values='@directories' ;;
     'trace put:--file') values='@files' ;;
     'trace put:--wait') values='' ;;
     'wait:--node') values='@members' ;;
@@ -264,7 +264,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key --user --password-file -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections log kv lock member leader restart snapshot playground health events clients trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -283,6 +283,31 @@ _raftctl_place() {
         ;;
     'elections watch')
         options+=' --since --until --data-dir'
+        ;;
+    'log')
+        verbs='show stats compare verify repair rebuild'
+        ;;
+    'log show')
+        options+=' --node --data-dir --from --to --last --since --prefix --by --values --follow'
+        arguments=('@members')
+        ;;
+    'log stats')
+        options+=' --node --data-dir'
+        arguments=('@members')
+        ;;
+    'log compare')
+        options+=' --data-dir'
+        rest='@members'
+        ;;
+    'log verify')
+        options+=' --node --data-dir'
+        arguments=('@members')
+        ;;
+    'log repair')
+        options+=' --data-dir --dry-run'
+        ;;
+    'log rebuild')
+        options+=' --data-dir --dry-run'
         ;;
     'kv')
         verbs='put get del cas scan du incr txn watch history compact export import'
@@ -463,31 +488,6 @@ _raftctl_place() {
         ;;
     'events')
         options+=' --data-dir --since --until --type --follow'
-        ;;
-    'log')
-        verbs='show stats compare verify repair rebuild'
-        ;;
-    'log show')
-        options+=' --node --data-dir --from --to --last --since --prefix --by --values --follow'
-        arguments=('@members')
-        ;;
-    'log stats')
-        options+=' --node --data-dir'
-        arguments=('@members')
-        ;;
-    'log compare')
-        options+=' --data-dir'
-        rest='@members'
-        ;;
-    'log verify')
-        options+=' --node --data-dir'
-        arguments=('@members')
-        ;;
-    'log repair')
-        options+=' --data-dir --dry-run'
-        ;;
-    'log rebuild')
-        options+=' --data-dir --dry-run'
         ;;
     'trace')
         verbs='put show'
@@ -719,10 +719,13 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections log kv lock member leader restart snapshot playground health events clients trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
+        ;;
+    'help log')
+        verbs='show stats compare verify repair rebuild'
         ;;
     'help kv')
         verbs='put get del cas scan du incr txn watch history compact export import'
@@ -738,9 +741,6 @@ _raftctl_place() {
         ;;
     'help playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
-        ;;
-    'help log')
-        verbs='show stats compare verify repair rebuild'
         ;;
     'help trace')
         verbs='put show'

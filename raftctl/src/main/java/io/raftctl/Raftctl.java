@@ -57,6 +57,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("doctor")) return new DoctorCommand();
         if (name.is("dashboard")) return new DashboardCommand();
         if (name.is("elections")) return new ElectionsCommand();
+        if (name.is("log")) return new LogCommand();
         if (name.is("kv")) return new KvCommand();
         if (name.is("lock")) return new LockCommand();
         if (name.is("member")) return new MemberCommand();
@@ -69,7 +70,6 @@ public final class Raftctl extends VerbGroup {
         if (name.is("health")) return new HealthCommand();
         if (name.is("events")) return new EventsCommand();
         if (name.is("clients")) return new ClientsCommand();
-        if (name.is("log")) return new LogCommand();
         if (name.is("trace")) return new TraceCommand();
         if (name.is("debug")) return new DebugCommand();
         if (name.is("wait")) return new WaitCommand();

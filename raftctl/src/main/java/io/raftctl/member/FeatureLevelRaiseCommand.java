@@ -27,11 +27,12 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Raise the feature level, which cannot be undone",
                 "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Level 4"
-                        + " keeps the history out of snapshots and frees it from the heap's size,"
-                        + " and checks the owner in the same step as the write. Level 5 makes"
-                        + " the history's files smaller. Every member must support it. " + FINAL,
-                "Only an upgraded cluster needs this command. A cluster that this release founded"
-                        + " rises by itself when a feature needs it.");
+                        + " brings users, exact imports, the autopilot, a longer history and"
+                        + " callers' names in the log. Level 5 makes the history's files smaller."
+                        + " Every member must support it. " + FINAL,
+                "Run this to finish an upgrade. A new cluster rises by itself when a feature"
+                        + " needs it, so it needs this command only if its log is to name the"
+                        + " callers before that.");
         options.describe(syntax);
         syntax.examples("raftctl feature-level raise --dry-run", "raftctl feature-level raise");
     }

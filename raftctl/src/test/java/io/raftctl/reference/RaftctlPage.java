@@ -125,6 +125,10 @@ final class RaftctlPage {
                         + " `get nodes`, could mean more than one thing here. raftctl does not run"
                         + " an ambiguous command. It prints an error that suggests a raftctl"
                         + " command.")
+                .paragraph("If the nodes run with `--autopilot`, the cluster adds a joining node,"
+                        + " replaces a lost disk, stores a new address and rebuilds a damaged log"
+                        + " by itself. Without the autopilot, use `member add`, `member replace`,"
+                        + " `member update` and `log rebuild`.")
                 .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
                         + "help recovery`.");
         page.section("OPTIONS")

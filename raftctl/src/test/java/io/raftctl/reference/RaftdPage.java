@@ -1,6 +1,7 @@
 package io.raftctl.reference;
 
 import io.raftd.config.DaemonFacts;
+import io.raftd.config.OptionGroup;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +27,10 @@ final class RaftdPage {
                         + " `--version` is also a"
                         + " key in `raftd.toml`(5). An option on the command line overrides"
                         + " the key in that file.");
-        CommandPage.options(page, root.options().stream());
+        for (OptionGroup group : OptionGroup.values()) {
+            page.subsection(group.heading());
+            CommandPage.options(page, group.options(root).stream());
+        }
         operation(page);
         page.section("EXIT STATUS")
                 .paragraph("After exit status 64, 65, 66 or 68, fix the cause before you"
@@ -50,15 +54,19 @@ final class RaftdPage {
                         + " access the store and manage the cluster.")
                 .paragraph("A new cluster forms when all nodes in the `--bootstrap` list have"
                         + " reached each other. A node started with `--join` waits until"
-                        + " you run `raftctl member add` or `raftctl member replace`. Once"
+                        + " you run `raftctl member add` or `raftctl member replace`, or"
+                        + " until `--autopilot` adds it. Once"
                         + " a data directory belongs to a cluster, neither `--bootstrap`"
                         + " nor `--join` can move the directory to another cluster.")
                 .paragraph(
                         "Without a verb, the node runs in the foreground. `raftd start` runs it in"
-                                + " the background, and succeeds if it already runs with the same id and"
-                                + " address. `raftd stop` sends SIGTERM to the node that holds the data"
+                                + " the background, and succeeds if it already"
+                                + " runs with the same id and"
+                                + " address. `raftd stop` sends SIGTERM to the"
+                                + " node that holds the data"
                                 + " directory, and waits for its end, by default for 60 seconds. It"
-                                + " succeeds if no node runs, and exits with status 64 if the node stays.")
+                                + " succeeds if no node runs, and exits with"
+                                + " status 64 if the node stays.")
                 .paragraph("`raftd check` tests whether a node could start with the given "
                         + "options. It checks the configuration, the directory, the port, the"
                         + " clock and the disk. If it finds a problem, it exits with the same"
@@ -90,7 +98,8 @@ final class RaftdPage {
                         + " too, through a shell that ends with the node.")
                 .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
                         + " has locked the data directory. You can therefore stop a node that"
-                        + " is still starting. It refuses the file of another running node. A device such as /dev/null"
+                        + " is still starting. It refuses the file of another"
+                        + " running node. A device such as /dev/null"
                         + " is written to, and stays.");
         page.section("SIGNALS")
                 .item(
@@ -179,7 +188,38 @@ final class RaftdPage {
                 .item(
                         Roff.italic("DIR/snapshots/"),
                         "The snapshots. Each is named after the index and term of its last "
-                                + "entry.");
+                                + "entry.")
+                .item(
+                        Roff.italic("DIR/history/"),
+                        "The recent changes of keys, for watches and reads of"
+                                + " the past (`--history`).")
+                .item(
+                        Roff.italic("DIR/archive/"),
+                        "Older snapshots and the log after them (`--keep-log`). You may delete it.")
+                .item(
+                        Roff.italic("DIR/events/"),
+                        "The journal, which `raftctl events` and `raftctl elections` read.")
+                .item(
+                        Roff.italic("DIR/damaged/"),
+                        "The files that the last rebuild has set aside. You may delete it.")
+                .item(Roff.italic("DIR/native/"), "A native library, only during the start.")
+                .item(
+                        Roff.italic("DIR/.ballast"),
+                        "Zeros, whose space the log takes if the disk suddenly fills up.")
+                .item(
+                        Roff.italic("DIR/.*"),
+                        "Small notes, such as the members' limits and the time of the last backup."
+                                + " Copy them with the directory.")
+                .item(
+                        Roff.italic("/etc/raftd/raftd.toml") + ", "
+                                + Roff.italic("/etc/default/raftd"),
+                        "The configuration and the environment of the packages' service.")
+                .item(
+                        Roff.italic("/run/raftd/"),
+                        "That service's `--ready-file` and `--endpoints-file`.")
+                .item(
+                        Roff.italic("/var/cache/raftd/"),
+                        "Archives of classes, which speed up the start.");
     }
 
     private static String option(String variable) {

@@ -1,8 +1,10 @@
 package io.raftd.config;
 
+import io.raftd.storage.Identity;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Spelling;
 import io.raftd.units.Quantities;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -15,6 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -77,6 +80,7 @@ public final class Flags {
 
     public Flags(String version) {
         CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
+        raftd.usageMessage().customSynopsis("raftd [COMMAND] [OPTIONS]");
         for (Verb verb : List.of(Verb.START, Verb.STOP, Verb.CHECK)) {
             raftd.addSubcommand(verb.word(), spec(version, verb));
         }
@@ -132,9 +136,18 @@ public final class Flags {
                 .abbreviateSynopsis(true)
                 .sortOptions(false)
                 .longOptionsMaxWidth(28)
-                .optionListHeading("%nOptions:%n")
                 .commandListHeading("%nCommands:%n")
-                .footer(EXAMPLES);
+                .footer(EXAMPLES)
+                .sectionKeys(List.of(
+                        UsageMessageSpec.SECTION_KEY_SYNOPSIS_HEADING,
+                        UsageMessageSpec.SECTION_KEY_SYNOPSIS,
+                        UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING,
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                        UsageMessageSpec.SECTION_KEY_FOOTER))
+                .sectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, OptionGroup::render);
         return spec;
     }
 
@@ -228,6 +241,9 @@ public final class Flags {
         boolean isOption = argument.startsWith("-");
         String word = isOption ? argument.split("=", 2)[0] : argument;
         String problem = (isOption ? "no option '" : "unexpected argument '") + word + "'";
+        if (!isOption && new File(word, Identity.FILE).exists()) {
+            return ExitException.usage(problem, "--data " + word);
+        }
         if (word.endsWith(".toml")) {
             return ExitException.usage(problem, CONFIG + " " + word);
         }

@@ -24,7 +24,7 @@ public enum Setting {
             null,
             "The address that other nodes and clients use to reach this"
                     + " node. Set it if that address differs from the --listen address."),
-    DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
+    DATA("DIR", null, "The data directory of this node. A start creates it."),
     BOOTSTRAP(
             "ID=HOST:PORT,...",
             null,

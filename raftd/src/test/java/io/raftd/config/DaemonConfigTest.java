@@ -300,4 +300,12 @@ class DaemonConfigTest {
         assertThat(Quantities.bytes("3KiB")).isEqualTo(3072);
         assertThat(Quantities.bytes("2GiB")).isEqualTo(2L << 30);
     }
+
+    @Test
+    void eachOptionIsInOneGroup() {
+        var raftd = new Flags("1.2").spec();
+        assertThat(OptionGroup.values())
+                .flatExtracting(group -> group.options(raftd))
+                .containsExactlyInAnyOrderElementsOf(raftd.options());
+    }
 }
