@@ -22,7 +22,7 @@ enum StartView {
     CLIENTS;
 
     int number() {
-        return ordinal() + 1;
+        return List.of(values()).indexOf(this) + 1;
     }
 
     /** Parses a view's name or number. */
