@@ -1,9 +1,8 @@
 package io.raftctl.auth;
 
-import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
@@ -51,7 +50,7 @@ final class AuthClient implements AutoCloseable {
     }
 
     private Outcome call(Request.Builder request) {
-        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        Outcome outcome = Store.plain(client).attempt(request);
         if ((outcome.code() == ErrorCode.INVALID || outcome.code() == ErrorCode.REFUSED)
                 && !outcome.response().hasRejection()) {
             checkUpgraded();

@@ -1,7 +1,8 @@
 /**
- * The commands {@code status}, {@code health} and {@code wait}. Other commands also use two classes
- * of this package. {@link io.raftctl.cluster.ClusterProbe} gets the status of all nodes.
+ * The commands {@code status}, {@code health} and {@code wait}. Other commands also use classes of
+ * this package. {@link io.raftctl.cluster.ClusterProbe} gets the status of all nodes.
  * {@link io.raftctl.cluster.ClusterSummary} describes the cluster's health.
+ * {@link io.raftctl.cluster.Store} sends requests for keys and leases.
  */
 @NullMarked
 package io.raftctl.cluster;

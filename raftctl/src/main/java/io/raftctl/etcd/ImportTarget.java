@@ -1,9 +1,10 @@
 package io.raftctl.etcd;
 
-import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
+import io.raftctl.cluster.Protection;
+import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftd.client.ClusterClient;
@@ -47,7 +48,7 @@ final class ImportTarget implements AutoCloseable {
     private static final long RENEWAL_MS = 400;
 
     private final ClusterClient client;
-    private final RaftdCalls raftd;
+    private final Store raftd;
     private final KeyRange range;
     private final Set<Long> leases = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
@@ -55,7 +56,7 @@ final class ImportTarget implements AutoCloseable {
 
     ImportTarget(ClusterClient client, KeyRange range) {
         this.client = client;
-        raftd = new RaftdCalls(client);
+        raftd = Store.besideEtcd(client);
         this.range = range;
     }
 
@@ -70,7 +71,7 @@ final class ImportTarget implements AutoCloseable {
     }
 
     boolean isProtected() {
-        return raftd.isProtected();
+        return Protection.isOn(raftd);
     }
 
     AccountList accounts() {
@@ -148,8 +149,9 @@ final class ImportTarget implements AutoCloseable {
         if (leases.contains(id)) {
             return;
         }
-        Outcome outcome = call(LeaseOp.newBuilder()
-                .setGrant(LeaseOp.Grant.newBuilder().setId(id).setTtlMs(ttlMs)));
+        Outcome outcome = Store.plain(client)
+                .attempt(LeaseOp.newBuilder()
+                        .setGrant(LeaseOp.Grant.newBuilder().setId(id).setTtlMs(ttlMs)));
         if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_EXISTS) {
             outcome = renew(List.of(id));
         }
@@ -179,7 +181,9 @@ final class ImportTarget implements AutoCloseable {
     }
 
     private Outcome renew(List<Long> ids) {
-        return call(LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
+        return Store.plain(client)
+                .attempt(
+                        LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
     }
 
     /** Returns the write of a key, on condition that raftd's is not newer than {@code checked}. */
@@ -205,7 +209,7 @@ final class ImportTarget implements AutoCloseable {
     }
 
     private void write(List<Txn.Op> puts) {
-        Outcome outcome = call(WideTxn.of(puts));
+        Outcome outcome = Store.plain(client).attempt(WideTxn.of(puts));
         if (outcome.code() == ErrorCode.TOO_LARGE) {
             throw Failure.of(outcome)
                     .withMessage("raftd refuses the write at the key " + key(puts.get(0))
@@ -239,14 +243,6 @@ final class ImportTarget implements AutoCloseable {
 
     private static String key(Txn.Op put) {
         return KeyTally.quote(put.getTxn().getThen(0).getPut().getKey());
-    }
-
-    private Outcome call(Txn.Builder txn) {
-        return client.call(Request.newBuilder().setTxn(txn).build(), ByteString.EMPTY);
-    }
-
-    private Outcome call(LeaseOp.Builder lease) {
-        return client.call(Request.newBuilder().setLease(lease).build(), ByteString.EMPTY);
     }
 
     @Override

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.PinnedRange;
+import io.raftctl.cluster.Protection;
+import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.etcd.rpc.EtcdIds;
 import io.raftd.keys.KeyRange;
@@ -11,7 +13,6 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
-import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import java.util.Collections;
@@ -21,7 +22,7 @@ import java.util.Set;
 
 /** Reads the keys and leases of raftd for an export, as they are when this object is created. */
 final class RaftdSource implements KeySource {
-    private final RaftdCalls raftd;
+    private final Store raftd;
     private final ClusterClient client;
     private final KeyRange range;
     private final Map<Long, Long> unlisted = new HashMap<>();
@@ -29,15 +30,14 @@ final class RaftdSource implements KeySource {
     private final Map<Long, Long> ttls = new HashMap<>();
 
     RaftdSource(ClusterClient client, KeyRange range) {
-        raftd = new RaftdCalls(client);
+        raftd = Store.besideEtcd(client);
         this.client = client;
         this.range = range;
         start = countKeys();
         LeaseOp.Read.Builder read = LeaseOp.Read.newBuilder();
         LeaseList page;
         do {
-            page = raftd.call(Request.newBuilder().setLease(LeaseOp.newBuilder().setRead(read)))
-                    .getLeases();
+            page = raftd.leases(read);
             for (LeaseList.Entry lease : page.getLeasesList()) {
                 ttls.put(lease.getId(), lease.getTtlMs());
                 read.setAfterId(lease.getId());
@@ -79,9 +79,7 @@ final class RaftdSource implements KeySource {
 
     /** A user's list lacks the leases that also have keys which it may not read. */
     private long askTtlMs(long lease) {
-        LeaseOp.Builder read =
-                LeaseOp.newBuilder().setRead(LeaseOp.Read.newBuilder().setId(lease));
-        LeaseList found = raftd.call(Request.newBuilder().setLease(read)).getLeases();
+        LeaseList found = raftd.leases(LeaseOp.Read.newBuilder().setId(lease));
         return found.getLeasesCount() == 0 ? 0 : found.getLeases(0).getTtlMs();
     }
 
@@ -92,7 +90,7 @@ final class RaftdSource implements KeySource {
 
     @Override
     public boolean isProtected() {
-        return raftd.isProtected();
+        return Protection.isOn(raftd);
     }
 
     private TxnResult countKeys() {

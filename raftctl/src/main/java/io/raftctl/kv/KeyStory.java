@@ -3,6 +3,7 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
@@ -10,6 +11,7 @@ import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 
 import java.util.ArrayList;
@@ -28,9 +30,8 @@ public record KeyStory(KeyValue item, List<String> changes) {
     private static final int MAX_PAGES = 20;
 
     public static KeyStory read(ClusterClient client, ByteString key) {
-        Request.Builder request = Request.newBuilder();
-        request.getTxnBuilder().addThenBuilder().getRangeBuilder().setKeys(KvRequests.key(key));
-        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        Outcome outcome =
+                Store.plain(client).attempt(Txn.Range.newBuilder().setKeys(KvRequests.key(key)));
         if (outcome.code() == ErrorCode.INVALID) {
             return new KeyStory(withoutTransactions(client, key), List.of());
         }
@@ -61,7 +62,7 @@ public record KeyStory(KeyValue item, List<String> changes) {
                     .getReadBuilder()
                     .setKeys(KvRequests.key(item.getKey()))
                     .setFrom(from);
-            Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+            Outcome outcome = Store.plain(client).attempt(request);
             if (from > 0
                     && outcome.response().getRejection().getCause() == Rejection.Cause.COMPACTED) {
                 from = 0;

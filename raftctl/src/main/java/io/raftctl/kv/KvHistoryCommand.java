@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.Store;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
 import io.raftd.client.ClusterClient;
@@ -69,7 +70,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
         if (changed) {
             Request.Builder request = Request.newBuilder();
             request.getHistoryBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
-            requests.written(requests.client().call(request.build(), ByteString.EMPTY));
+            requests.written(Store.plain(requests.client()).attempt(request));
             globals().invocation().changed();
         }
         globals()

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.TypedKey;
+import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.UpgradeAdvice;
@@ -24,9 +25,8 @@ import io.raftd.text.Step;
 import java.util.List;
 
 /**
- * Sends transactions and history requests for the {@code raftctl kv} commands, and throws a
- * {@link Failure} if a request fails. Older versions of raftd do not support these requests. If
- * that is why a request failed, the error message names the outdated nodes.
+ * Adds to the {@link Store} what only the {@code raftctl kv} verbs need: writes under a lock's
+ * fence, and errors that explain a missing revision or history.
  */
 record KvRequests(Globals globals, ClusterClient client) {
     static KeySpan key(ByteString key) {
@@ -119,7 +119,7 @@ record KvRequests(Globals globals, ClusterClient client) {
     }
 
     private Response read(Request.Builder request, long revision) {
-        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        Outcome outcome = Store.of(client).attempt(request);
         Rejection rejection = outcome.response().getRejection();
         if (rejection.getCause() == Rejection.Cause.FUTURE_REVISION) {
             throw KvFailures.future(revision, rejection.getRevision());
@@ -128,7 +128,7 @@ record KvRequests(Globals globals, ClusterClient client) {
             requireHistory();
             throw KvFailures.compacted(revision, rejection.getRevision());
         }
-        return Failure.check(UpgradeAdvice.explain(client, outcome)).response();
+        return Failure.check(outcome).response();
     }
 
     /**

@@ -3,12 +3,11 @@ package io.raftctl.lease;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
-import io.raftd.protocol.wire.Request;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
 
@@ -84,11 +83,6 @@ record LeasePages(ClusterClient client) {
     }
 
     private LeaseList read(LeaseOp.Read.Builder read) {
-        Request request = Request.newBuilder()
-                .setLease(LeaseOp.newBuilder().setRead(read.setKeys(true)))
-                .build();
-        return Failure.check(UpgradeAdvice.explain(client, client.call(request, ByteString.EMPTY)))
-                .response()
-                .getLeases();
+        return Store.of(client).leases(read.setKeys(true));
     }
 }

@@ -10,6 +10,7 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyMerge;
 import io.raftctl.cluster.KeyTally;
+import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.InputFile;
@@ -19,7 +20,6 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.RestoreStep;
@@ -169,21 +169,19 @@ final class PrefixRestore {
                     .setIndex(source.contents().index())
                     .setKeys(plan.restored));
         }
-        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        Outcome outcome = Store.of(client).attempt(request);
         if (outcome.code() == ErrorCode.TOO_LARGE && changes.size() > 1 && !plan.isAtomic()) {
             write(changes.subList(0, changes.size() / 2), plan);
             write(changes.subList(changes.size() / 2, changes.size()), plan);
             return;
         }
-        revision = result(outcome).getRevision();
+        revision = Failure.check(outcome).response().getTxn().getRevision();
         writes++;
         changesWritten += changes.size();
         globals.invocation().changed();
     }
 
-    private TxnResult result(Outcome outcome) {
-        return Failure.check(UpgradeAdvice.explain(client, outcome)).response().getTxn();
-    }
+    
 
     private void json(Json json, Comparison comparison, boolean dryRun) {
         json.put("file", file.path().toString())
@@ -297,9 +295,7 @@ final class PrefixRestore {
         }
 
         private TxnResult.OpResult read(KeySpan span) {
-            Request.Builder read = Request.newBuilder();
-            read.getTxnBuilder().addThenBuilder().getRangeBuilder().setKeys(span);
-            var page = result(client.call(read.build(), ByteString.EMPTY)).getResults(0);
+            var page = Store.of(client).read(Txn.Range.newBuilder().setKeys(span)).getResults(0);
             found += page.getItemsCount();
             return page;
         }

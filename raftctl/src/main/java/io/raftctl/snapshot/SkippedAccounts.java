@@ -1,8 +1,7 @@
 package io.raftctl.snapshot;
 
-import com.google.protobuf.ByteString;
-
 import io.raftctl.cluster.Protection;
+import io.raftctl.cluster.Store;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
@@ -17,8 +16,7 @@ import java.util.List;
  */
 record SkippedAccounts(int users, int roles, boolean unprotected) {
     static SkippedAccounts of(Contents backup, ClusterClient client) {
-        boolean unprotected = backup.authentication()
-                && !Protection.isOn(request -> client.call(request.build(), ByteString.EMPTY));
+        boolean unprotected = backup.authentication() && !Protection.isOn(Store.plain(client));
         return new SkippedAccounts(backup.users(), backup.roles(), unprotected);
     }
 

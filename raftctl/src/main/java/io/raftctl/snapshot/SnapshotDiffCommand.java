@@ -2,22 +2,20 @@ package io.raftctl.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
 import io.raftctl.backup.BackupKeys;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.PinnedRange;
+import io.raftctl.cluster.Store;
 import io.raftctl.offline.InputFile;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
-import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Step;
@@ -129,18 +127,13 @@ final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
     }
 
     private static TxnResult.OpResult read(ClusterClient client, Txn.Range.Builder page) {
-        Request.Builder request = Request.newBuilder();
-        request.getTxnBuilder().addThenBuilder().setRange(page);
-        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        Outcome outcome = Store.of(client).attempt(page);
         if (outcome.response().getRejection().getCause() == Rejection.Cause.COMPACTED) {
             throw Failure.of(outcome)
                     .withNext(Step.of("compare with a new backup instead:")
                             .command("snapshot", "save", "FILE"));
         }
-        return Failure.check(UpgradeAdvice.explain(client, outcome))
-                .response()
-                .getTxn()
-                .getResults(0);
+        return Failure.check(outcome).response().getTxn().getResults(0);
     }
 
     private void summarize(KeyDiff diff, Side before, Side after) {

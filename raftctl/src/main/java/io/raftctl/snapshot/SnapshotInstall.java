@@ -1,6 +1,5 @@
 package io.raftctl.snapshot;
 
-import com.google.protobuf.ByteString;
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.backup.TransferMeter;
@@ -10,6 +9,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.SnapshotWatch;
+import io.raftctl.cluster.Store;
 import io.raftctl.cluster.TransferRestarts;
 import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
@@ -167,9 +167,8 @@ final class SnapshotInstall {
     }
 
     private SnapshotSent send(SnapshotSend.Builder send) {
-        Request request = Request.newBuilder().setSnapshotSend(send).build();
-        return Failure.check(probe.client().call(request, ByteString.EMPTY))
-                .response()
+        return Store.plain(probe.client())
+                .call(Request.newBuilder().setSnapshotSend(send))
                 .getSnapshotSent();
     }
 

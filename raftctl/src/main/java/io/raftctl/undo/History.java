@@ -2,9 +2,9 @@ package io.raftctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Rejection;
@@ -20,17 +20,17 @@ final class History {
     /** A page of a large revision must not take a busy node longer than a request may. */
     private static final int PAGE_CHANGES = 8192;
 
-    private final ClusterClient client;
+    private final Store store;
 
     History(ClusterClient client) {
-        this.client = client;
+        store = Store.of(client).interruptible();
     }
 
     /** Makes sure that the cluster keeps a history. */
     void enable() {
         Request.Builder request = Request.newBuilder();
         request.getHistoryBuilder().getEnableBuilder();
-        Failure.check(call(request));
+        store.call(request);
     }
 
     /**
@@ -113,14 +113,11 @@ final class History {
                 .getKeysBuilder()
                 .setKey(ByteString.copyFrom(keys.key()))
                 .setEnd(ByteString.copyFrom(keys.end()));
-        Outcome outcome = call(request);
+        Outcome outcome = store.attempt(request);
         return outcome.response().getRejection().getCause() == Rejection.Cause.COMPACTED
                 ? null
                 : Failure.check(outcome).response().getChanges();
     }
 
-    private Outcome call(Request.Builder request) {
-        Failure.checkInterrupted();
-        return UpgradeAdvice.explain(client, client.call(request.build(), ByteString.EMPTY));
-    }
+    
 }

@@ -8,21 +8,19 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.Operation;
 import io.raftctl.offline.RecordDecoder;
-import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
-import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import java.util.ArrayList;
@@ -50,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class Undo {
     private final Globals globals;
     private final ClusterProbe probe;
-    private final ClusterClient client;
+    private final Store store;
     private final Mistake mistake;
     private final UndoPlan plan;
     private final Changes changes;
@@ -69,7 +67,7 @@ final class Undo {
     Undo(Globals globals, ClusterProbe probe, IndexRange range, List<String> by, KeyRange keys) {
         this.globals = globals;
         this.probe = probe;
-        client = probe.client();
+        store = Store.of(probe.client()).interruptible();
         log = Changes.log(globals, probe);
         try (ProgressReporter progress = globals.progress()) {
             mistake = Mistake.read(log, range, by, progress);
@@ -122,10 +120,9 @@ final class Undo {
                 .map(Reversal::lease)
                 .filter(lease -> lease != 0)
                 .collect(Collectors.toCollection(HashSet::new));
-        Request.Builder request = Request.newBuilder();
-        LeaseOp.Read.Builder read = request.getLeaseBuilder().getReadBuilder();
+        LeaseOp.Read.Builder read = LeaseOp.Read.newBuilder();
         for (boolean more = true; more && !ended.isEmpty(); ) {
-            LeaseList page = Failure.check(call(request)).response().getLeases();
+            LeaseList page = store.leases(read);
             for (LeaseList.Entry lease : page.getLeasesList()) {
                 ended.remove(lease.getId());
                 read.setAfterId(lease.getId());
@@ -141,7 +138,7 @@ final class Undo {
         changes.keepHistory();
         changes.catchUp();
         List<Reversal> batch = new ArrayList<>();
-        WriteBatches batches = new WriteBatches(client, full -> {
+        WriteBatches batches = new WriteBatches(probe.client(), full -> {
             send(List.copyOf(batch));
             batch.clear();
             progress.accept(reversed);
@@ -160,7 +157,7 @@ final class Undo {
             return;
         }
         List<Txn.Op> ops = due.stream().map(Reversal::write).toList();
-        Outcome outcome = call(transaction(ops));
+        Outcome outcome = store.attempt(WideTxn.of(ops));
         if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_NOT_FOUND
                 && checkLeases(due)) {
             send(due);
@@ -179,7 +176,7 @@ final class Undo {
         changes.catchUp();
         sent.clear();
         if (!corrections.isEmpty()) {
-            Failure.check(call(transaction(corrections)));
+            Failure.check(store.attempt(WideTxn.of(corrections)));
             corrections.clear();
         }
         // A key that has just expired needs another condition.
@@ -203,14 +200,7 @@ final class Undo {
         }
     }
 
-    private static Request.Builder transaction(List<Txn.Op> ops) {
-        return Request.newBuilder().setTxn(WideTxn.of(ops));
-    }
-
-    private Outcome call(Request.Builder request) {
-        Failure.checkInterrupted();
-        return UpgradeAdvice.explain(client, client.call(request.build(), ByteString.EMPTY));
-    }
+    
 
     long writes() {
         return writes;
