@@ -1,5 +1,6 @@
 package io.raftctl.auth;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.AuthChange;
@@ -32,7 +33,7 @@ abstract class ChangeVerb extends Verb implements Callable<Integer> {
     @Override
     public final void describe(Syntax syntax) {
         declare(syntax);
-        syntax.option("--dry-run")
+        ChangePlan.dryRunOption(syntax)
                 .about("show the change, but do not make it")
                 .flag(on -> dryRun = on);
     }

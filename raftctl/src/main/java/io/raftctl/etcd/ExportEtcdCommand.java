@@ -2,6 +2,7 @@ package io.raftctl.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
@@ -32,7 +33,7 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 .label("PREFIX")
                 .about("copy and delete only the keys with this prefix")
                 .takes(String.class, text -> prefix = text);
-        syntax.option("--dry-run").about("only compare both sides").flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).about("only compare both sides").flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl export etcd --endpoints 127.0.0.1:2379 --dry-run",
                 "raftctl export etcd --endpoints etcd1:2379 --cacert ca.pem --from node1:7001");

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -33,9 +34,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
         syntax.parameter("REVISION")
                 .about("the oldest revision to keep")
                 .takes(Long.class, value -> revision = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         fence.describe(syntax);
         syntax.examples("raftctl kv compact 1200");
     }
@@ -52,7 +51,8 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
                 throw KvFailures.future(revision, kept.getRevision());
             }
             long oldest = Math.max(1, kept.getOldest());
-            KvPlan plan = new KvPlan(
+            ChangePlan plan = ChangePlan.of(
+                    "Drop the history before revision " + revision + "?",
                     "the history begins at revision " + oldest,
                     "it begins at revision " + revision);
             if (revision <= oldest) {
@@ -61,10 +61,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
                         .print(
                                 "unchanged",
                                 members(false, requests.keepsHistory() ? oldest : null));
-            } else if (dryRun) {
-                plan.print(globals(), members(false, revision));
-            } else {
-                plan.confirm(globals(), "Drop the history before revision " + revision + "?");
+            } else if (plan.confirmOrPrint(globals(), dryRun, members(false, revision))) {
                 compact(requests);
             }
             return 0;

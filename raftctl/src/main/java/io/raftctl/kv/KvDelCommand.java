@@ -2,6 +2,7 @@ package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
@@ -41,7 +42,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                 .about("with --prefix: allow an empty prefix, or a prefix that matches the keys"
                         + " of locks in use")
                 .flag(on -> force = on);
-        syntax.option("--dry-run")
+        ChangePlan.dryRunOption(syntax)
                 .about("with --prefix: show the plan and change nothing")
                 .flag(on -> dryRun = on);
         fence.describe(syntax);

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
@@ -55,9 +56,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         syntax.optionalParameter("FILE")
                 .about("the file (default -, which is standard input)")
                 .takes(Path.class, value -> path = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         fence.describe(syntax);
         syntax.examples(
                 "raftctl kv import config.jsonl",
@@ -84,19 +83,16 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             Pass planned = new Pass(client);
             planned.run(file, "Comparing", changes -> {});
             file.checkSizes(client.maxRequest());
-            KvPlan plan = new KvPlan(
+            ChangePlan plan = ChangePlan.of(
+                    planned.replaced == 0
+                            ? null
+                            : "Replace " + Phrases.count(planned.replaced, "value") + "?",
                     Phrases.count(planned.keys, "key") + " in " + input.name()
                             + ", of which the cluster has " + (planned.keys - planned.created),
                     planned.summary());
             if (planned.created + planned.replaced == 0) {
                 globals().output().print("unchanged", planned::json);
-            } else if (dryRun) {
-                plan.print(globals(), planned::json);
-            } else {
-                if (planned.replaced > 0) {
-                    plan.confirm(
-                            globals(), "Replace " + Phrases.count(planned.replaced, "value") + "?");
-                }
+            } else if (plan.confirmOrPrint(globals(), dryRun, planned::json)) {
                 Pass done = write(client, file);
                 globals()
                         .output()

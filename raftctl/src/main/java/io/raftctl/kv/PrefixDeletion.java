@@ -1,5 +1,6 @@
 package io.raftctl.kv;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.output.Json;
@@ -31,12 +32,11 @@ record PrefixDeletion(KvRequests requests, String prefix) {
         }
         String scope = " with the prefix '" + prefix + "'";
         String keys = Phrases.count(found.getCount(), "key") + scope;
-        KvPlan plan = new KvPlan(keys, "no key" + scope);
-        if (dryRun) {
-            plan.print(globals, members(found.getCount(), found.getRevision(), true));
+        ChangePlan plan = ChangePlan.of("Delete " + keys + "?", keys, "no key" + scope);
+        if (!plan.confirmOrPrint(
+                globals, dryRun, members(found.getCount(), found.getRevision(), true))) {
             return;
         }
-        plan.confirm(globals, "Delete " + keys + "?");
         Txn.Builder txn = Txn.newBuilder();
         txn.addThenBuilder().getDeleteBuilder().setKeys(KvRequests.prefix(prefix));
         TxnResult result = requests.write(fence, txn);

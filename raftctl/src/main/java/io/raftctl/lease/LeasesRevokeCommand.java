@@ -1,6 +1,7 @@
 package io.raftctl.lease;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
@@ -45,7 +46,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
                 .label("PREFIX")
                 .about("only leases with this owner")
                 .takes(String.class, value -> owner = value);
-        syntax.option("--dry-run")
+        ChangePlan.dryRunOption(syntax)
                 .about("count the leases, and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples(

@@ -1,12 +1,11 @@
 package io.raftctl.lock;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.output.Document;
 import io.raftctl.output.Json;
-import io.raftctl.output.TextPage;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.Keys;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /**
  * {@code raftctl locks break} takes a lock from its holder. It makes two changes in one
@@ -54,7 +54,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                 .about("give the lock to the next waiter at once; use this option if the holder"
                         + " is dead")
                 .flag(on -> force = on);
-        syntax.option("--dry-run")
+        ChangePlan.dryRunOption(syntax)
                 .about("show what would happen, and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples("raftctl locks break deploy", "raftctl locks break deploy --force --yes");
@@ -72,32 +72,29 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
             }
             KeyItem key = queue.get(0);
             LockOwner holder = LockOwner.of(key.value());
-            String now = "Now    '" + name + "' is held by " + holder.nameAndTime();
-            String after = "After  "
-                    + (queue.size() == 1
-                            ? "it is free"
-                            : "it goes to " + LockOwner.of(queue.get(1).value()).name());
-            if (dryRun) {
-                print(holder, now, after);
-                return 0;
-            }
             // A holder without a pid is not a raftctl process. Such a client may keep renewing its
             // lease, so a wait for it might never end.
             boolean waits = !force && holder.pid() != null && key.lease() != 0;
-            globals()
-                    .confirmation()
-                    .ask(
-                            "Break lock '" + name + "'? "
-                                    + (waits
-                                            ? "Its command will be stopped."
-                                            : "Two holders may then run at once."),
-                            now,
-                            after);
-            take(client, key, waits);
-            if (waits) {
-                awaitStop(client, holder);
+            ChangePlan plan = ChangePlan.of(
+                    "Break lock '" + name + "'? "
+                            + (waits
+                                    ? "Its command will be stopped."
+                                    : "Two holders may then run at once."),
+                    "'" + name + "' is held by " + holder.nameAndTime(),
+                    queue.size() == 1
+                            ? "it is free"
+                            : "it goes to " + LockOwner.of(queue.get(1).value()).name());
+            if (plan.confirmOrPrint(globals(), dryRun, members(holder))) {
+                take(client, key, waits);
+                if (waits) {
+                    awaitStop(client, holder);
+                }
+                globals()
+                        .output()
+                        .print(
+                                "Lock '" + name + "' is no longer held by " + holder.name(),
+                                members(holder));
             }
-            print(holder, "Lock '" + name + "' is no longer held by " + holder.name());
             return 0;
         }
     }
@@ -142,19 +139,9 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private void print(LockOwner holder, String... lines) {
-        globals().output().print(new Document() {
-            @Override
-            public void text(TextPage page) {
-                List.of(lines).forEach(page::line);
-            }
-
-            @Override
-            public void json(Json json) {
-                json.put("name", name)
-                        .put("dryRun", dryRun)
-                        .object("holder", () -> holder.write(json));
-            }
-        });
+    private Consumer<Json> members(LockOwner holder) {
+        return json -> json.put("name", name)
+                .put("dryRun", dryRun)
+                .object("holder", () -> holder.write(json));
     }
 }

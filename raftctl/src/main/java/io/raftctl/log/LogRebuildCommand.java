@@ -1,8 +1,8 @@
 package io.raftctl.log;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -49,9 +49,7 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 .about("data directory of a stopped node")
                 .required()
                 .takes(Path.class, value -> directory = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl log rebuild --data-dir /var/lib/raftd --dry-run",
                 "raftctl log rebuild --data-dir /var/lib/raftd --yes");
@@ -125,14 +123,10 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
             LogMaintenance.Rebuild plan = log.planRebuild(this::worksWithout);
             RebuildDocument document =
                     new RebuildDocument(plan, dryRun, SuggestedCommands.of(globals()));
-            if (!plan.inProgress() && !dryRun) {
-                globals()
-                        .confirmation()
-                        .ask(
-                                "Drop the log of " + plan.node() + " in " + directory + "?",
-                                document.consequences().toArray(String[]::new));
-                Interrupts.holdOff(log::drop);
-                globals().invocation().changed();
+            if (!plan.inProgress()) {
+                String question = "Drop the log of " + plan.node() + " in " + directory + "?";
+                new ChangePlan(question, document.consequences())
+                        .carryOut(globals(), dryRun, log::drop);
             }
             globals().output().print(document);
             if (plan.inProgress() && !globals().format().isJson()) {

@@ -1,6 +1,6 @@
 package io.raftctl.log;
 
-import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
@@ -33,9 +33,7 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
                 .about("data directory of a stopped node")
                 .required()
                 .takes(Path.class, value -> directory = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl log repair --data-dir /var/lib/raftd --dry-run",
                 "raftctl log repair --data-dir /var/lib/raftd --yes");
@@ -47,14 +45,11 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
                 LogMaintenance.open(directory, globals().delayedProgress(), dryRun)) {
             LogMaintenance.Repair plan = log.planRepair();
             TornTail torn = plan.torn();
-            if (torn != null && !dryRun) {
-                globals()
-                        .confirmation()
-                        .ask(
+            if (torn != null) {
+                new ChangePlan(
                                 "Cut off the torn write? It was never acknowledged.",
-                                consequences(torn).toArray(String[]::new));
-                Interrupts.holdOff(log::cut);
-                globals().invocation().changed();
+                                consequences(torn))
+                        .carryOut(globals(), dryRun, log::cut);
             }
             globals().output().print(new RepairDocument(plan.node(), torn, dryRun));
             if (torn == null && !globals().format().isJson()) {

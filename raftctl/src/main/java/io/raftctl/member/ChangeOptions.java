@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.text.Step;
@@ -19,9 +20,7 @@ public final class ChangeOptions {
                 .about("act only if the cluster's configuration was last changed at log index"
                         + " N. 'member list -o json' shows that index as configIndex")
                 .takes(Long.class, value -> ifConfig = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         syntax.option("--force")
                 .about("act even if that loses the quorum, or a new voter weakens it")
                 .flag(on -> force = on);

@@ -1,5 +1,6 @@
 package io.raftctl.output;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The complete result of a command. The result can be printed as text or as one JSON object. */
@@ -14,10 +15,15 @@ public interface Document {
 
     /** Returns a document whose text form is one line. */
     static Document line(String line, Consumer<Json> members) {
+        return lines(List.of(line), members);
+    }
+
+    /** Returns a document whose text form is these lines. */
+    static Document lines(List<String> lines, Consumer<Json> members) {
         return new Document() {
             @Override
             public void text(TextPage page) {
-                page.line(line);
+                lines.forEach(page::line);
             }
 
             @Override

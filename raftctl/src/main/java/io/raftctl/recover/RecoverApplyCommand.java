@@ -1,5 +1,6 @@
 package io.raftctl.recover;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -45,9 +46,7 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
                 .about("the data directory of a survivor")
                 .required()
                 .takes(Path.class, value -> directory = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl recover apply rescue.plan --data-dir /var/lib/raftd --dry-run",
                 "raftctl recover apply rescue.plan --data-dir /var/lib/raftd",

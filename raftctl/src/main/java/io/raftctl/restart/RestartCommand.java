@@ -1,5 +1,6 @@
 package io.raftctl.restart;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
@@ -82,7 +83,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 .label("DURATION")
                 .about("wait this long between nodes, and stop if a restarted node crashes")
                 .takes(Duration.class, value -> pause = value);
-        syntax.option("--dry-run")
+        ChangePlan.dryRunOption(syntax)
                 .about("show the order and the commands, and change nothing")
                 .flag(on -> dryRun = on);
         syntax.option("--force")

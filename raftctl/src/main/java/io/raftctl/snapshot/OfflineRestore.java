@@ -1,9 +1,9 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.SnapshotArgument;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cli.Interrupts;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
@@ -59,15 +59,14 @@ final class OfflineRestore {
             Contents contents = RestoreSource.read(file).contents();
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];
-            if (!args.dryRun) {
-                globals.confirmation()
-                        .ask(
-                                "Create a new cluster in " + args.directory + "?",
-                                consequences(args, address, contents).toArray(String[]::new));
-                Interrupts.holdOff(() -> created[0] = NewCluster.create(
-                        file, contents, args.bump, args.directory, args.id, address));
-                globals.invocation().changed();
-            }
+            ChangePlan plan = new ChangePlan(
+                    "Create a new cluster in " + args.directory + "?",
+                    consequences(args, address, contents));
+            plan.carryOut(
+                    globals,
+                    args.dryRun,
+                    () -> created[0] = NewCluster.create(
+                            file, contents, args.bump, args.directory, args.id, address));
             globals.output().print(new Report(args, address, file.input(), contents, created[0]));
         }
     }

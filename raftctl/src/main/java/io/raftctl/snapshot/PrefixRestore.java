@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -15,9 +16,7 @@ import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
-import io.raftctl.output.Document;
 import io.raftctl.output.Json;
-import io.raftctl.output.TextPage;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.files.ByteMeters;
@@ -79,23 +78,12 @@ final class PrefixRestore {
         if (plan.changes() == 0) {
             plan.leftOut().forEach(globals::say);
             globals.output().print("unchanged", json -> json(json, plan, dryRun));
-        } else if (dryRun) {
-            globals.output().print(new Document() {
-                @Override
-                public void text(TextPage page) {
-                    consequences(plan).forEach(page::line);
-                }
-
-                @Override
-                public void json(Json json) {
-                    PrefixRestore.this.json(json, plan, true);
-                }
-            });
-        } else {
-            globals.confirmation()
-                    .ask(
-                            "Restore the keys" + scope() + "? Their later changes are lost.",
-                            consequences(plan).toArray(String[]::new));
+            return;
+        }
+        ChangePlan change = new ChangePlan(
+                "Restore the keys" + scope() + "? Their later changes are lost.",
+                consequences(plan));
+        if (change.confirmOrPrint(globals, dryRun, json -> json(json, plan, true))) {
             Comparison done = restore(plan);
             done.leftOut().forEach(globals::say);
             globals.output()
@@ -180,8 +168,6 @@ final class PrefixRestore {
         changesWritten += changes.size();
         globals.invocation().changed();
     }
-
-    
 
     private void json(Json json, Comparison comparison, boolean dryRun) {
         json.put("file", file.path().toString())
@@ -295,7 +281,8 @@ final class PrefixRestore {
         }
 
         private TxnResult.OpResult read(KeySpan span) {
-            var page = Store.of(client).read(Txn.Range.newBuilder().setKeys(span)).getResults(0);
+            var page =
+                    Store.of(client).read(Txn.Range.newBuilder().setKeys(span)).getResults(0);
             found += page.getItemsCount();
             return page;
         }

@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.SnapshotArgument;
 import io.raftctl.backup.SnapshotTimeouts;
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -89,9 +90,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .label("N")
                 .about("with --data-dir: revisions to skip (default 1000000000)")
                 .takes(Long.class, value -> bump = value);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot restore backup.snap",

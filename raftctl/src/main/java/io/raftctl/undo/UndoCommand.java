@@ -1,5 +1,6 @@
 package io.raftctl.undo;
 
+import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -13,7 +14,6 @@ import io.raftctl.offline.MemoryException;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.OutputFormat;
-import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +66,7 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 .label("NAME")
                 .about("reverse only the entries of this caller, or of this session")
                 .takesAll(String.class, names -> by = names);
-        syntax.option("--dry-run")
-                .about("show the plan and change nothing")
-                .flag(on -> dryRun = on);
+        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl undo 8214",
                 "raftctl undo --revision 7730",
@@ -97,20 +96,16 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                     globals().format() == OutputFormat.WIDE);
             if (plan.reversed().isEmpty()) {
                 report.lines().forEach(globals()::say);
-                print(List.of("unchanged"), report, undo, List.of());
-            } else if (dryRun) {
-                print(report.lines(), report, undo, List.of());
-            } else {
-                globals()
-                        .confirmation()
-                        .ask(report.question(), report.lines().toArray(String[]::new));
+                globals().output().print("unchanged", members(report, undo, List.of()));
+                return 0;
+            }
+            ChangePlan change = new ChangePlan(report.question(), report.lines());
+            if (change.confirmOrPrint(globals(), dryRun, members(report, undo, List.of()))) {
                 if (globals().confirmation().isGiven() && !globals().format().isJson()) {
                     report.changes().forEach(globals()::say);
                 }
                 run(undo, plan.reversed().size());
-                List<String> lines = new ArrayList<>(List.of(report.result(undo.writes())));
-                report.leftOut().forEach(line -> lines.add("  " + line));
-                print(lines, report, undo, undo.inverse());
+                printResult(report, undo);
             }
             return 0;
         } catch (OutOfMemoryError e) {
@@ -162,25 +157,24 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private void print(List<String> lines, UndoReport report, Undo undo, List<String> inverse) {
-        globals().output().print(new Document() {
-            @Override
-            public void text(TextPage page) {
-                lines.forEach(page::line);
-                if (!inverse.isEmpty()) {
-                    page.line("  to reverse " + (report.isRepetition() ? "only this run" : "this")
-                            + ": raftctl " + String.join(" ", inverse));
-                }
-            }
+    private void printResult(UndoReport report, Undo undo) {
+        List<String> lines = new ArrayList<>(List.of(report.result(undo.writes())));
+        report.leftOut().forEach(line -> lines.add("  " + line));
+        List<String> inverse = undo.inverse();
+        if (!inverse.isEmpty()) {
+            lines.add("  to reverse " + (report.isRepetition() ? "only this run" : "this")
+                    + ": raftctl " + String.join(" ", inverse));
+        }
+        globals().output().print(Document.lines(lines, members(report, undo, inverse)));
+    }
 
-            @Override
-            public void json(Json json) {
-                report.json(json);
-                json.put("dryRun", dryRun)
-                        .put("changed", undo.reversed() > 0)
-                        .put("writes", undo.writes())
-                        .strings("inverse", inverse);
-            }
-        });
+    private Consumer<Json> members(UndoReport report, Undo undo, List<String> inverse) {
+        return json -> {
+            report.json(json);
+            json.put("dryRun", dryRun)
+                    .put("changed", undo.reversed() > 0)
+                    .put("writes", undo.writes())
+                    .strings("inverse", inverse);
+        };
     }
 }
