@@ -32,8 +32,4 @@ public record LogTail(long commitIndex, List<Line> lines, List<Line> marks) {
         lines = List.copyOf(lines);
         marks = List.copyOf(marks);
     }
-
-    public LogTail(long commitIndex, List<Line> lines) {
-        this(commitIndex, lines, List.of());
-    }
 }

@@ -105,7 +105,8 @@ class RecordingTest {
                 LongStream.rangeClosed(from, to)
                         .mapToObj(i ->
                                 new Line(i, 2, "command", 40, 5, "put kéy", (int) (-i * 77 - salt)))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     private Path recorded() {

@@ -92,11 +92,7 @@ public final class Dashboard {
      */
     private boolean showsAction;
 
-    /** Creates a dashboard that cannot read keys, as for a replay. */
-    public Dashboard(DashboardOptions options, ActionRunner actions) {
-        this(options, actions, null);
-    }
-
+    /** Creates a dashboard. {@code keys} is null if it cannot read keys, as in a replay. */
     public Dashboard(DashboardOptions options, ActionRunner actions, @Nullable KeyReader keys) {
         browser = new KeyBrowser(keys);
         panes = Pane.all(browser);

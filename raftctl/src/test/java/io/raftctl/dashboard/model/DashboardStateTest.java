@@ -146,7 +146,7 @@ class DashboardStateTest {
     @Test
     void keepsLogOfUnreachableNodeButDropsLogOfUnknownNode() {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
-        LogTail tail = new LogTail(3, List.of());
+        LogTail tail = new LogTail(3, List.of(), List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
         DashboardState state = DashboardState.EMPTY.with(new Poll(
                 1,

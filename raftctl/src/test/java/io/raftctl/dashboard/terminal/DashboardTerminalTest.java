@@ -68,7 +68,7 @@ class DashboardTerminalTest {
 
     private void run() {
         Dashboard dashboard = new Dashboard(
-                new DashboardOptions(true, false, true, null, 100, null), new NoActions());
+                new DashboardOptions(true, false, true, null, 100, null), new NoActions(), null);
         end.completeAsync(() -> {
             try {
                 return terminal.run(dashboard, System::currentTimeMillis, 50);

@@ -61,7 +61,8 @@ class GarbageTest {
         for (boolean ascii : new boolean[] {false, true}) {
             Dashboard dashboard = new Dashboard(
                     new DashboardOptions(false, ascii, true, null, 500, null),
-                    new FakeActionRunner());
+                    new FakeActionRunner(),
+                    null);
             dashboard.on(new UiEvent.Resized(200, 50));
             dashboard.on(poll);
             dashboard.on(new UiEvent.Ticked(Long.MAX_VALUE));
@@ -145,9 +146,9 @@ class GarbageTest {
                 Long.MAX_VALUE, Long.MIN_VALUE, NASTY, Long.MAX_VALUE, Long.MAX_VALUE, NASTY, -1);
         Map<String, LogTail> logs = new HashMap<>();
         for (NodeView node : view.nodes()) {
-            logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line)));
+            logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line), List.of()));
         }
-        logs.put("gone", new LogTail(-1, List.of()));
+        logs.put("gone", new LogTail(-1, List.of(), List.of()));
         return new UiEvent.Polled(new Poll(
                 0,
                 List.of(),

@@ -253,7 +253,7 @@ final class PollFixture {
         for (long i = first; i <= last; i++) {
             lines.add(line(i, i < 110 ? 2 : 3, (int) i * 7919));
         }
-        logs.put(node, new LogTail(commit, lines));
+        logs.put(node, new LogTail(commit, lines, List.of()));
         return this;
     }
 
@@ -280,7 +280,7 @@ final class PollFixture {
             boolean own = line.index() >= from;
             lines.add(own ? line(line.index(), term, (int) line.index()) : line);
         }
-        logs.put(node, new LogTail(tail.commitIndex(), lines));
+        logs.put(node, new LogTail(tail.commitIndex(), lines, List.of()));
         return this;
     }
 

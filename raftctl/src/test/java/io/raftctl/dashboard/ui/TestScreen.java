@@ -23,7 +23,7 @@ final class TestScreen {
     private final int rows;
 
     TestScreen(DashboardOptions options, ActionRunner actions, int columns, int rows) {
-        this(new Dashboard(options, actions), columns, rows);
+        this(new Dashboard(options, actions, null), columns, rows);
     }
 
     TestScreen(Dashboard dashboard, int columns, int rows) {
