@@ -61,7 +61,7 @@ final class Changes {
         return new ClusterLog(globals, probe, ClusterLog.nodes(view));
     }
 
-    /** Passes on the changes up to now. */
+    /** Chooses between the history and a replay, and passes on the changes up to now. */
     void begin(ClusterLog log, boolean hasHistory) {
         keepsHistory = hasHistory;
         Long revision = hasHistory ? history.revisionOf(entries.from()) : null;
@@ -75,7 +75,7 @@ final class Changes {
         catchUp();
     }
 
-    /** Makes sure that no change from now on is missed. */
+    /** Turns the cluster's history on if it is off, so that no later change is missed. */
     void keepHistory() {
         if (!keepsHistory) {
             history.enable();

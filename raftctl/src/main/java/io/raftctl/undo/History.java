@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class History {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
 
-    /** A page of a large revision must not take a busy node longer than a request may. */
+    /**
+     * The most changes in a page, so that even a busy node answers before the request times out.
+     */
     private static final int PAGE_CHANGES = 8192;
 
     private final Store store;
@@ -34,8 +36,8 @@ final class History {
     }
 
     /**
-     * Returns a revision from which on the history has all changes of the entries from an index on,
-     * or null if it does not reach back so far or does not know its entries.
+     * Returns the revision at which to start reading the changes of this entry and all later ones.
+     * Returns null if the history does not reach back so far, or records no log indexes.
      */
     @Nullable
     Long revisionOf(long index) {
@@ -79,7 +81,7 @@ final class History {
     /**
      * Passes on the changes from a revision up to now.
      *
-     * @param previous whether each change needs the key's state before
+     * @param previous whether each change needs the key's previous state
      * @return the revision to continue with, or null if the history has dropped some of them
      */
     @Nullable
@@ -99,7 +101,9 @@ final class History {
         return next;
     }
 
-    /** Returns null if the history has dropped that revision. */
+    /**
+     * Reads a page of changes, or returns null if the history has dropped revision {@code from}.
+     */
     private @Nullable ChangePage page(
             KeyRange keys, long from, int skip, int limit, boolean previous) {
         Request.Builder request = Request.newBuilder();
@@ -118,6 +122,4 @@ final class History {
                 ? null
                 : Failure.check(outcome).response().getChanges();
     }
-
-    
 }

@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The log entries that an operator wants undone: those of a range, or only some callers' there. */
+/** The log entries to undo: all writes in a range, or only those of some callers. */
 final class Mistake {
     static final int PAGE_BYTES = 1 << 20;
 
@@ -98,14 +98,16 @@ final class Mistake {
                 && selected.get((int) (index - range.from()));
     }
 
-    /** Looks whether a single entry without effect repeats an earlier one. */
+    /**
+     * Searches for the earlier entry that the mistake repeats, if the mistake is a single entry.
+     */
     void findOriginal(ClusterLog log) {
         if (first != null && range.from() == range.to()) {
             original = Retries.original(log, first);
         }
     }
 
-    /** Says what the entries did, if there is no change to reverse. */
+    /** Describes what the entries did, for a mistake that has no change to reverse. */
     String withoutEffect() {
         if (hasRestore) {
             return "only staged keys for a restore; undo the later entry that commits it";
@@ -122,7 +124,7 @@ final class Mistake {
         return callers;
     }
 
-    /** Returns when its first entry was written, or null if it has no command. */
+    /** Returns when the first selected entry was written, or null if none is selected. */
     @Nullable
     Long timeMs() {
         return first == null ? null : first.timeMs();

@@ -57,10 +57,10 @@ final class Reversal {
     /** The key after the last write of somebody else, or null if there was none. */
     private @Nullable KeyValue later;
 
-    /** Whether the change is that of an earlier undo, which has overtaken somebody's deletion. */
+    /** Whether an earlier undo brought the key back after somebody else had deleted it again. */
     private boolean corrects;
 
-    /** What the mistake called for until the lease that it gave the key expired, or null. */
+    /** The action that was needed before the key expired, or null if it has not expired. */
     private @Nullable Action beforeExpiry;
 
     private boolean leaseEnded;
@@ -78,7 +78,10 @@ final class Reversal {
         return reversal;
     }
 
-    /** Returns whether this change may be the write of this reversal, after others' deletion. */
+    /**
+     * Returns whether this change may come from an earlier undo, which brought the key back after
+     * somebody else had deleted it again.
+     */
     boolean mayBeOvertakenBy(KeyValue item) {
         return action() == Action.BRING_BACK
                 && later != null
@@ -92,7 +95,7 @@ final class Reversal {
                 .anyMatch(op -> op.isWrittenBefore(key().toByteArray(), after.getModRevision()));
     }
 
-    /** Returns the action that the mistake itself has called for. */
+    /** Returns the action that reverses the mistake itself, ignoring expiries and earlier undos. */
     Action original() {
         return corrects ? Action.BRING_BACK : Objects.requireNonNullElse(beforeExpiry, action());
     }
@@ -106,7 +109,7 @@ final class Reversal {
         return before.getLease();
     }
 
-    /** Returns whether the key, as the mistake has left it, expires and nobody has written it. */
+    /** Returns whether the mistake left the key with a lease, and nobody has written it since. */
     boolean mayExpire() {
         return later == null && !done && after.getLease() != 0;
     }
@@ -167,7 +170,7 @@ final class Reversal {
                 : after.getVersion() == 0 ? Action.BRING_BACK : Action.REVERT;
     }
 
-    /** Returns null if the change is reversed, or is going to be. */
+    /** Returns why the key is left out, or null if its change is reversed or is going to be. */
     @Nullable
     Obstacle obstacle() {
         if (done) {
@@ -184,7 +187,10 @@ final class Reversal {
         return leaseEnded ? Obstacle.LEASE_ENDED : null;
     }
 
-    /** A key of etcd's locks and elections ends with the id of its lease. */
+    /**
+     * Returns whether a key belongs to a lock. The keys of etcd's locks and elections end with the
+     * id of their lease.
+     */
     private static boolean isLock(KeyValue item) {
         ByteString key = item.getKey();
         return key.startsWith(LOCKS)
@@ -194,9 +200,9 @@ final class Reversal {
     }
 
     /**
-     * Returns the write that reverses the change, unless the key has changed again. Only a missing
-     * key is older than its deletion, and that condition tells later runs which deletion the write
-     * was for.
+     * Returns the write that reverses the change, unless the key has changed again. A deleted key
+     * comes back only if its revision is below that of the deletion, which is true only while it is
+     * missing. That condition also shows later runs which deletion the write reversed.
      */
     Txn.Op write() {
         return switch (action()) {

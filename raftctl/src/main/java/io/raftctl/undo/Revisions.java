@@ -60,7 +60,10 @@ final class Revisions {
         return state.index();
     }
 
-    /** Only a loaded snapshot shows its revision, so this goes back in growing steps. */
+    /**
+     * Returns the state of a snapshot from before a revision. The search goes back in growing
+     * steps, because a snapshot must be loaded to learn its revision.
+     */
     private Replay before(ClusterLog log, long revision) {
         long[] bases = log.reaches().stream()
                 .flatMap(reach -> reach.listed().getBasesList().stream())

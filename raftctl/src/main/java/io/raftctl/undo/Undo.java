@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Plans an undo and carries it out, with conditional writes.
  *
  * <p>No condition can tell a key that is still deleted from one that was written and deleted again.
- * So the undo follows the history between its batches, and if that shows such a key to have been
- * brought back, deletes it again. If it is interrupted before that, the next run does.
+ * So the undo reads the history between its batches. If it has brought back such a key, it deletes
+ * the key again. If it is interrupted before that, the next run deletes it.
  */
 final class Undo {
     private final Globals globals;
@@ -55,7 +55,7 @@ final class Undo {
     private final Map<Long, Boolean> expiries = new HashMap<>();
     private ClusterLog log;
 
-    /** The keys that the last write may have changed, and its revision. */
+    /** The keys that the last write, at {@link #sentRevision}, may have changed. */
     private final Map<ByteString, Reversal> sent = new HashMap<>();
 
     private long sentRevision;
@@ -80,7 +80,7 @@ final class Undo {
         return mistake;
     }
 
-    /** Finds out what is to be done, and changes nothing. */
+    /** Returns the plan, without changing anything. */
     UndoPlan plan(boolean hasHistory) {
         if (mistake.timeMs() != null) {
             changes.begin(log, hasHistory);
@@ -199,8 +199,6 @@ final class Undo {
             ownEntries.add(change.getLogIndex());
         }
     }
-
-    
 
     long writes() {
         return writes;

@@ -24,7 +24,7 @@ final class UndoPlan {
     private final LongPredicate isExpiry;
     private final LongFunction<List<Operation>> operations;
 
-    /** The functions take the index of an entry. */
+    /** Creates an empty plan. Each function takes the index of a log entry. */
     UndoPlan(
             LongPredicate isMistake,
             LongPredicate isExpiry,
@@ -35,8 +35,8 @@ final class UndoPlan {
     }
 
     /**
-     * Takes the next change. If a key expires because the mistake gave it a lease, that is part of
-     * it.
+     * Records the next change of a key. An expiry counts as part of the mistake if the mistake gave
+     * the key its lease.
      */
     void accept(KeyChange change) {
         KeyValue item = change.getItem();

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what a mistake did, and what the undo does about it.
+ * Describes what a mistake did, and what the undo does about it.
  *
  * @param revisions the revisions by which the operator has named the mistake, or null
  * @param nowMs the time by the leader's clock
