@@ -141,7 +141,9 @@ final class Daemon {
 
         Pools pools = assembly.pools();
         logins = new PasswordLogins(
-                assembly.services().gate(), access.passwords(), config.limits().tokenTtl());
+                assembly.services().authorizer(),
+                access.passwords(),
+                config.limits().tokenTtl());
         clients = new ClientService(
                 loop, this::status, local::welcome, assembly.requests(), pools, this.fatal);
         etcd = new LazyRpcServer(() -> etcdApi(instruments.pages(), setup.requests()), pools);
@@ -177,7 +179,7 @@ final class Daemon {
     }
 
     private long rightsRevision() {
-        return assembly.services().gate().rightsRevision();
+        return assembly.services().authorizer().rightsRevision();
     }
 
     /** Implements {@link ReadProbe}. Any thread may call this. */

@@ -85,7 +85,7 @@ public final class NodeAssembly {
         services =
                 new StoreServices(node::query, host, node::status, () -> memory, host::requestTurn);
         RightsRevisionFile rights = new RightsRevisionFile(stored.files(), this::writeLater);
-        services.gate().remember(rights.read(), rights::save);
+        services.authorizer().remember(rights.read(), rights::save);
         pools = Pools.of(() -> memory, setup.maxClients());
         archive = new ArchiveRequests(
                 storage.archive(), resources.workers().archive(), host::execute);

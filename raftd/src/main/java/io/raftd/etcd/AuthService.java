@@ -223,7 +223,8 @@ final class AuthService {
             call.authorize(request, () -> call.fail(flaw));
         } else {
             call.inspect(
-                    request, (response, body) -> call.backend().gate().catchUp(call::replyEmpty));
+                    request,
+                    (response, body) -> call.backend().authorizer().catchUp(call::replyEmpty));
         }
     }
 }

@@ -6,7 +6,7 @@ import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.server.RequestLimits;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.store.StoreServices;
 import io.raftd.watch.Watches;
@@ -65,8 +65,8 @@ final class Backend {
         return maxOperations;
     }
 
-    Gate gate() {
-        return services.gate();
+    Authorizer authorizer() {
+        return services.authorizer();
     }
 
     PasswordLogins logins() {

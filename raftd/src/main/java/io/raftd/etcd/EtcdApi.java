@@ -75,9 +75,9 @@ public final class EtcdApi implements RpcApi {
             EventLoop loop,
             Consumer<Throwable> fatal) {
         watchMemory = limits.watches;
-        RequestRouter router = new RequestRouter(node, local, services.gate(), links, loop);
+        RequestRouter router = new RequestRouter(node, local, services.authorizer(), links, loop);
         backend = new Backend(node, router, services, logins, limits.request, loop);
-        services.gate().onChange(this::rightsChanged);
+        services.authorizer().onChange(this::rightsChanged);
         this.pages = pages;
         loop.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -114,14 +114,14 @@ public final class EtcdApi implements RpcApi {
 
     @Override
     public ClientMeter meter(Credentials presented) {
-        return backend.router().meter(backend.gate().identify(presented));
+        return backend.router().meter(backend.authorizer().identify(presented));
     }
 
     @Override
     public RpcService connect(Credentials presented, Pool.Account requests) {
         Pool.Account watches = watchMemory.account(presented);
         return rpc -> {
-            Caller caller = backend.gate().identify(withToken(presented, rpc));
+            Caller caller = backend.authorizer().identify(withToken(presented, rpc));
             requests.assignTo(caller);
             watches.assignTo(caller);
             return start(new EtcdCall(backend, caller, watches, rpc, rpc::close));

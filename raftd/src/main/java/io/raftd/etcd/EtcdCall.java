@@ -155,18 +155,20 @@ record EtcdCall(
         String path = rpc.method().path();
         String name = path.substring(path.lastIndexOf('/') + 1);
         Runnable answered = rpc.holdMemory();
-        backend.gate().check(caller, now -> Permissions.denial(now, need, name), (now, denial) -> {
-            if (denial == null) {
-                action.run();
-            } else {
-                fail(EtcdErrors.of(denial));
-            }
-            answered.run();
-        });
+        backend.authorizer()
+                .check(caller, now -> Permissions.denial(now, need, name), (now, denial) -> {
+                    if (denial == null) {
+                        action.run();
+                    } else {
+                        fail(EtcdErrors.of(denial));
+                    }
+                    answered.run();
+                });
     }
 
     boolean mayStillWatch(KeySpan keys) {
-        return Permissions.denial(backend.gate().refresh(caller), Permissions.watch(keys)) == null;
+        return Permissions.denial(backend.authorizer().refresh(caller), Permissions.watch(keys))
+                == null;
     }
 
     private void barrier(Request equivalent, boolean stale, Runnable action) {

@@ -36,7 +36,9 @@ final class HashService implements EtcdRead.Answer {
     /** {@code detailed} says whether the answer names its revision, as that of HashKV does. */
     static void hash(EtcdCall call, long wanted, boolean detailed) {
         Runnable begin = () -> EtcdRead.whenDue(call, null, read -> of(read, wanted, detailed));
-        call.backend().gate().catchUp(() -> call.require(Permissions.Need.WHOLE_STATE, begin));
+        call.backend()
+                .authorizer()
+                .catchUp(() -> call.require(Permissions.Need.WHOLE_STATE, begin));
     }
 
     private static EtcdRead.Answer of(EtcdRead read, long wanted, boolean detailed) {

@@ -68,7 +68,7 @@ final class LeaseLists {
     }
 
     private static LeaseSight sight(EtcdRead read) {
-        Caller caller = read.call.backend().gate().refresh(read.call.caller());
+        Caller caller = read.call.backend().authorizer().refresh(read.call.caller());
         return new LeaseSight(caller, caller.prefix().toByteArray());
     }
 

@@ -16,7 +16,7 @@ import io.raftd.security.Caller;
 import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import io.raftd.server.store.AccountRequests;
 import io.raftd.transport.PeerLinks;
 import java.util.concurrent.TimeUnit;
@@ -41,14 +41,18 @@ public final class RequestRouter {
     private final Node node;
     private final ReplicaId self;
     private final LocalRequests local;
-    private final Gate gate;
+    private final Authorizer authorizer;
     private final PeerLinks links;
     private final EventLoop loop;
     private @Nullable LeaderConnection connection;
 
     public RequestRouter(
-            Node node, LocalRequests local, Gate gate, PeerLinks links, EventLoop loop) {
-        this.gate = gate;
+            Node node,
+            LocalRequests local,
+            Authorizer authorizer,
+            PeerLinks links,
+            EventLoop loop) {
+        this.authorizer = authorizer;
         this.node = node;
         this.self = node.status().self();
         this.local = local;
@@ -58,7 +62,7 @@ public final class RequestRouter {
 
     /** Answers whether the caller may send a request, without sending it. */
     void authorize(Caller caller, Request request, LocalRequests.Receiver receiver) {
-        gate.check(caller, now -> Permissions.denial(now, request), (now, denial) -> {
+        authorizer.check(caller, now -> Permissions.denial(now, request), (now, denial) -> {
             if (denial == null) {
                 receiver.receive(Response.getDefaultInstance(), Frame.EMPTY);
             } else {
@@ -201,7 +205,7 @@ public final class RequestRouter {
         }
 
         void attempt() {
-            gate.check(caller, now -> Permissions.denial(now, equivalent), this::route);
+            authorizer.check(caller, now -> Permissions.denial(now, equivalent), this::route);
         }
 
         private void route(Caller checked, @Nullable Denial denial) {

@@ -135,8 +135,8 @@ final class WatchStream implements RpcListener {
                             TimeUnit.MILLISECONDS);
             return;
         }
-        Denial denial =
-                Permissions.denial(backend.gate().refresh(call.caller()), Permissions.watch(span));
+        Denial denial = Permissions.denial(
+                backend.authorizer().refresh(call.caller()), Permissions.watch(span));
         if (denial == null) {
             create(request, span);
         } else if (denial.isFinal()) {

@@ -67,7 +67,7 @@ public final class Node {
     private final Ports ports;
     private final DiskQueue disk;
     private final DiskWatch diskWatch;
-    private final Outsider outsider;
+    private final JoiningState joining;
 
     /** Null without the autopilot. */
     private final @Nullable Discovery discovery;
@@ -135,7 +135,7 @@ public final class Node {
                         ports.transport(),
                         now)
                 : null;
-        this.outsider = new Outsider(
+        this.joining = new JoiningState(
                 recovered,
                 new Bootstrap(self, options, ports.transport(), now),
                 discovery,
@@ -262,7 +262,7 @@ public final class Node {
         if (cluster != null) {
             turn(cluster);
         } else {
-            outsider.turn(now, wallMillis);
+            joining.turn(now, wallMillis);
         }
         disk.start();
         if (cluster != null && !cluster.retiring) {
@@ -325,7 +325,7 @@ public final class Node {
                         || cluster.requests.hasMoreToSubmit())) {
             return now;
         }
-        long next = cluster == null ? outsider.nextTurn(now) : cluster.raft.nextTick();
+        long next = cluster == null ? joining.nextTurn(now) : cluster.raft.nextTick();
         if (discovery != null && discovery.nextTick() - next < 0) {
             next = discovery.nextTick();
         }
@@ -354,21 +354,21 @@ public final class Node {
         } else if (router != null && input instanceof Input.ForMember forMember) {
             forMember.deliverTo(router);
         } else if (input instanceof Input.Request request) {
-            String message = self.node() + " has no cluster: " + outsider.hint();
+            String message = self.node() + " has no cluster: " + joining.hint();
             request.reply().refused(new Refusal(Reason.NO_LEADER, message));
         }
     }
 
     private void receive(BootstrapMessage m) {
-        if (cluster == null && outsider.ignores(m)) {
-            outsider.overhear((BootstrapMessage.Application) m);
+        if (cluster == null && joining.ignores(m)) {
+            joining.overhear((BootstrapMessage.Application) m);
             return;
         }
         if (discovery != null) {
-            discovery.receive(m, cluster == null ? outsider.cluster() : cluster.id);
+            discovery.receive(m, cluster == null ? joining.cluster() : cluster.id);
         }
         if (cluster == null) {
-            outsider.receive(m);
+            joining.receive(m);
         } else if (m instanceof Application application) {
             cluster.autopilot.receive(application);
         } else if (m instanceof Greeting g && g.cluster() == null) {
@@ -430,7 +430,7 @@ public final class Node {
     /** Returns the node's status after the last turn. */
     public NodeStatus status() {
         return cluster == null
-                ? status.withoutCluster(outsider, priority)
+                ? status.withoutCluster(joining, priority)
                 : status.inCluster(cluster, priority, removed);
     }
 
@@ -453,7 +453,7 @@ public final class Node {
 
     /** Returns the current term, or 0 without data. This is cheaper than {@link #status}. */
     public long term() {
-        return cluster == null ? outsider.term() : cluster.raft.term();
+        return cluster == null ? joining.term() : cluster.raft.term();
     }
 
     /** Returns the levels that a command may ask for. This is cheaper than {@link #status}. */

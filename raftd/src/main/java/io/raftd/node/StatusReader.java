@@ -29,13 +29,13 @@ final class StatusReader {
         this.storage = storage;
     }
 
-    NodeStatus withoutCluster(Outsider outsider, int priority) {
+    NodeStatus withoutCluster(JoiningState joining, int priority) {
         return new NodeStatus(
                 self,
                 options.address(),
-                outsider.state(),
+                joining.state(),
                 null,
-                new NodeStatus.Leadership(null, outsider.term(), null, null, priority),
+                new NodeStatus.Leadership(null, joining.term(), null, null, priority),
                 new LogPosition(0, 0, 0, 0, 0, 0),
                 new NodeStatus.Membership(
                         0,
@@ -56,9 +56,9 @@ final class StatusReader {
                                 false,
                                 "")),
                 new NodeStatus.Alarms(
-                        storage.isFull(), false, disk.stalledMs(), LostFiles.NONE, outsider.hint()),
+                        storage.isFull(), false, disk.stalledMs(), LostFiles.NONE, joining.hint()),
                 PendingWork.NONE,
-                lifecycle(List.of(), outsider.defect()));
+                lifecycle(List.of(), joining.defect()));
     }
 
     NodeStatus inCluster(Cluster c, int priority, boolean removed) {

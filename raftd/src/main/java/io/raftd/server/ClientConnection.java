@@ -19,7 +19,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.security.Actions;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
@@ -109,7 +109,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
      * logs in again, and returns false.
      */
     private boolean refresh() {
-        caller = service.gate().refresh(caller);
+        caller = service.authorizer().refresh(caller);
         boolean lapsed = caller.rights() == null && caller.credentials().token() != null;
         if (lapsed) {
             disconnect();
@@ -200,7 +200,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
         Arrival arrival = service.arrival(this, caller, frame.id(), bytes, request);
         if (Permissions.denial(caller, request) == null
-                && !service.gate().isTooEarly(caller, request)) {
+                && !service.authorizer().isTooEarly(caller, request)) {
             execute(arrival, request, frame.body());
         } else if (account.take(arrival.bytes())) {
             checkAgain(arrival, request, frame.body());
@@ -231,22 +231,22 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     /** Decides on a request once the node has caught up. The request is charged until then. */
     private void checkAgain(Arrival first, Request request, byte[] body) {
-        Gate gate = service.gate();
-        Gate.Decision decision = (checked, denial) -> {
+        Authorizer authorizer = service.authorizer();
+        Authorizer.Decision decision = (checked, denial) -> {
             account.release(first.bytes());
             Arrival arrival = first.as(checked);
             if (denial != null) {
                 arrival.answer(ClientResponse.denied(denial));
-            } else if (gate.isTooEarly(checked, request)) {
+            } else if (authorizer.isTooEarly(checked, request)) {
                 arrival.answer(ClientResponse.failed(ErrorCode.NO_LEADER, "no leader"));
             } else if (context != null) {
                 execute(arrival, request, body);
             }
         };
         Runnable check =
-                () -> gate.check(caller, now -> Permissions.denial(now, request), decision);
-        if (gate.isTooEarly(caller, request)) {
-            gate.catchUp(check);
+                () -> authorizer.check(caller, now -> Permissions.denial(now, request), decision);
+        if (authorizer.isTooEarly(caller, request)) {
+            authorizer.catchUp(check);
         } else {
             check.run();
         }

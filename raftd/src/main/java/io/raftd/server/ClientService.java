@@ -12,7 +12,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.RequestOrigin;
@@ -108,7 +108,8 @@ public final class ClientService implements AutoCloseable {
         clock = new RunningClock(ticker.nanoTime());
         appliedAt = ticker.nanoTime();
         answers = new MemoryPool(pools.answerBytes());
-        gate().onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
+        authorizer()
+                .onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
         local = new LocalRequests(
                 this, output(), pools.requests().nodeAccount("the etcd API"), pools.clients());
         this.sweeping = loop.scheduleWithFixedDelay(
@@ -122,7 +123,7 @@ public final class ClientService implements AutoCloseable {
 
     /** Returns a handler for a new client connection. */
     public ChannelHandler connection(Credentials caller) {
-        return new ClientConnection(this, gate().identify(caller), pools);
+        return new ClientConnection(this, authorizer().identify(caller), pools);
     }
 
     /** Sends the responses that were written since the last flush. */
@@ -199,8 +200,8 @@ public final class ClientService implements AutoCloseable {
         return local;
     }
 
-    Gate gate() {
-        return requests.services().gate();
+    Authorizer authorizer() {
+        return requests.services().authorizer();
     }
 
     ClientRequest.Arrival arrival(
@@ -209,7 +210,7 @@ public final class ClientService implements AutoCloseable {
         RequestMeter meter = Objects.requireNonNull(requests.meters().get(RequestType.of(request)));
         return new ClientRequest.Arrival(
                 origin,
-                new ClientRequest.Clearance(caller, request, gate()),
+                new ClientRequest.Clearance(caller, request, authorizer()),
                 id,
                 REQUEST_BYTES + bytes,
                 now,

@@ -61,7 +61,7 @@ public final class LocalRequests {
         return clients.of(caller);
     }
 
-    /** Carries out a request that the gate has allowed. */
+    /** Carries out a request that the authorizer has allowed. */
     public void send(Caller caller, Request request, Receiver receiver) {
         service.requests().execute(arrival(caller, request, receiver), request, Frame.EMPTY);
     }

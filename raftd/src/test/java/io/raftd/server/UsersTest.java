@@ -72,7 +72,7 @@ class UsersTest {
 
     private boolean holds(String token) {
         return server.services
-                        .gate()
+                        .authorizer()
                         .identify(Credentials.ANYONE.withToken(token))
                         .rights()
                 != null;
@@ -235,7 +235,7 @@ class UsersTest {
     @Test
     void nodeThatHasHadNewerRightsGoesByNoneUntilALeaderConfirmsItsOwn() throws IOException {
         List<Long> saved = new ArrayList<>();
-        server.services.gate().remember(accounts().restrictedAt() + 1, saved::add);
+        server.services.authorizer().remember(accounts().restrictedAt() + 1, saved::add);
         server.leader = null;
         call(ann, "status {}", ErrorCode.OK);
         for (String request : List.of("scan {stale: true}", "log_read {from: 1}", "diagnose {}")) {

@@ -67,7 +67,7 @@ public final class SimServer {
                 new ClientRequest.Arrival(
                         new Origin(client, timeout),
                         new ClientRequest.Clearance(
-                                Caller.NODE, request, process.services().gate()),
+                                Caller.NODE, request, process.services().authorizer()),
                         id,
                         request.getSerializedSize(),
                         0,

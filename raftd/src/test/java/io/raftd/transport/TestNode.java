@@ -23,7 +23,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.LoginQueue;
 import io.raftd.security.NodeTls;
 import io.raftd.security.Passwords;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import io.raftd.server.access.PasswordLogins;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -145,7 +145,7 @@ final class TestNode implements AutoCloseable {
                 new Listener.Admission(
                         caller -> new Echo(),
                         new PasswordLogins(
-                                new Gate(
+                                new Authorizer(
                                         new KeyValueStore()::query,
                                         input -> false,
                                         Assertions::fail),

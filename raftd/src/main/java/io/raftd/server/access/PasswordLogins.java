@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs users in with their passwords. A login writes nothing. */
-public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) implements Logins {
+public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duration tokenTtl) implements Logins {
     private static final Logger log = LoggerFactory.getLogger(PasswordLogins.class);
 
     /** How a login has ended. */
@@ -42,7 +42,7 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
             BiConsumer<Outcome, String> then) {
         long expiresMs =
                 tokenTtl.isZero() ? Tokens.NEVER : System.currentTimeMillis() + tokenTtl.toMillis();
-        gate.catchUp(() -> new Attempt(presented, user, password, expiresMs, wanted, then).run());
+        authorizer.catchUp(() -> new Attempt(presented, user, password, expiresMs, wanted, then).run());
     }
 
     /** A right password waits for no leader. If it was changed, the connection ends soon. */
@@ -83,12 +83,12 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
 
     @Override
     public Caller identify(Credentials credentials) {
-        return gate.identify(credentials);
+        return authorizer.identify(credentials);
     }
 
     @Override
     public void expectRights(long revision) {
-        gate.expect(revision);
+        authorizer.expect(revision);
     }
 
     private final class Attempt {
@@ -121,8 +121,8 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
         }
 
         void run() {
-            Accounts accounts = gate.accounts();
-            if (gate.isBehind() && !mayBeStale
+            Accounts accounts = authorizer.accounts();
+            if (authorizer.isBehind() && !mayBeStale
                     || accounts.isEnabled() && accounts.signingKey().length == 0) {
                 then.accept(Outcome.TOO_EARLY, "");
             } else if (!accounts.isEnabled()) {
@@ -140,14 +140,14 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
                 then.accept(Outcome.BUSY, "");
             } else if (mayBeStale) {
                 mayBeStale = false;
-                gate.catchUp(() -> again(accounts));
+                authorizer.catchUp(() -> again(accounts));
             } else {
                 refuse(accounts);
             }
         }
 
         private void again(Accounts tried) {
-            if (gate.accounts() == tried && !gate.isBehind()) {
+            if (authorizer.accounts() == tried && !authorizer.isBehind()) {
                 refuse(tried);
             } else {
                 run();

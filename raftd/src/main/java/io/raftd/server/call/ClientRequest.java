@@ -12,7 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +59,8 @@ public final class ClientRequest<T> implements Reply<T> {
     private boolean ended;
     private boolean counted;
 
-    /** A request, its caller as it was checked, and the gate that can check it again. */
-    public record Clearance(Caller caller, Request request, Gate gate) {}
+    /** A request, its caller as it was checked, and the authorizer that can check it again. */
+    public record Clearance(Caller caller, Request request, Authorizer authorizer) {}
 
     /** Creates a request. {@code answer} converts the node's result into the response. */
     public ClientRequest(Arrival arrival, Kind kind, Function<T, ClientResponse> answer) {
@@ -89,7 +89,7 @@ public final class ClientRequest<T> implements Reply<T> {
             Ticker clock) {
         /** Returns this arrival after another check of its caller. */
         public Arrival as(Caller checked) {
-            Clearance again = new Clearance(checked, clearance.request, clearance.gate);
+            Clearance again = new Clearance(checked, clearance.request, clearance.authorizer);
             return new Arrival(connection, again, id, bytes, time, deadline, meter, answers, clock);
         }
 
@@ -224,7 +224,7 @@ public final class ClientRequest<T> implements Reply<T> {
         if (isWrite()) {
             end(response);
         } else {
-            clearance.gate.confirm(
+            clearance.authorizer.confirm(
                     clearance.caller,
                     clearance.request,
                     (caller, denial) ->

@@ -8,7 +8,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.read.Readers;
-import io.raftd.server.access.Gate;
+import io.raftd.server.access.Authorizer;
 import io.raftd.watch.Watches;
 import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * What all clients of a node share when they use the store: the scheduler, the open reads, the
- * watches, the gate, and the batching of lease renewals.
+ * watches, the authorizer, and the batching of lease renewals.
  */
 public final class StoreServices {
     /** The time between two reviews of what reads and watches keep alive, in ns. */
@@ -37,7 +37,7 @@ public final class StoreServices {
     private final Scheduler scheduler;
     private final Watches watches;
     private final RenewalBatcher renewals;
-    private final Gate gate;
+    private final Authorizer authorizer;
     private long reviewedAt;
     private int turnsSinceReview;
 
@@ -47,7 +47,7 @@ public final class StoreServices {
             Supplier<NodeStatus> node,
             Supplier<MemoryPlan> plan,
             Runnable requestTurn) {
-        gate = new Gate(store, inbox, node);
+        authorizer = new Authorizer(store, inbox, node);
         this.store = store;
 
         sorting = new MemoryPool(() -> plan.get().sorts());
@@ -63,7 +63,7 @@ public final class StoreServices {
      * Returns whether work is left.
      */
     public boolean runTurn(long now) {
-        gate.turn(now);
+        authorizer.turn(now);
         StoreReader reader = store.reader();
         boolean due = Math.abs(now - reviewedAt) >= REVIEW_NS;
         if (readers.size() > 0
@@ -100,8 +100,8 @@ public final class StoreServices {
                 retained.computeIfPresent(from, (same, calls) -> calls == 1 ? null : calls - 1);
     }
 
-    public Gate gate() {
-        return gate;
+    public Authorizer authorizer() {
+        return authorizer;
     }
 
     public Readers readers() {
@@ -144,7 +144,7 @@ public final class StoreServices {
                 .setHistoryShort(nowMs < totals.historyShortUntilMs())
                 .setLocks(totals.locks())
                 .setLockWaiters(totals.lockWaiters())
-                .setAuthentication(gate.accounts().isEnabled())
+                .setAuthentication(authorizer.accounts().isEnabled())
                 .setWatches(watches.size())
                 .setCancelledWatches(watches.cancelled())
                 .build();

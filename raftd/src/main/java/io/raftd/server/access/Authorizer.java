@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Use this class only on the event loop.
  */
-public final class Gate {
+public final class Authorizer {
     /** How long a request waits for the node to catch up, unless it is busy doing so. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -68,7 +68,7 @@ public final class Gate {
         void made(Caller caller, @Nullable Denial denial);
     }
 
-    public Gate(LocalStore store, Inbox inbox, Supplier<NodeStatus> node) {
+    public Authorizer(LocalStore store, Inbox inbox, Supplier<NodeStatus> node) {
         this.store = store;
         this.inbox = inbox;
         this.node = node;

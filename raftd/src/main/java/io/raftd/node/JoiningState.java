@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A node that does not run Raft yet, because it has no data or its log is damaged. It waits for its
  * way into the cluster, and prepares its data directory for that.
  */
-final class Outsider {
+final class JoiningState {
     private static final long IDLE_TURN_INTERVAL = 1_000_000_000;
 
     private final ReplicaId self;
@@ -43,7 +43,7 @@ final class Outsider {
      * @param discovery null without the autopilot
      * @param enter starts Raft in a cluster
      */
-    Outsider(
+    JoiningState(
             RecoveredState recovered,
             Bootstrap bootstrap,
             @Nullable Discovery discovery,
