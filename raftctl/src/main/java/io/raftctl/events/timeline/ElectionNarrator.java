@@ -81,7 +81,10 @@ public final class ElectionNarrator {
                         timeout.timeMs(), timeout.node() + " cannot campaign: " + why, List.of());
     }
 
-    /** The answers to an attempt are complete only when the next attempt begins. */
+    /**
+     * Returns the passage for a request for pre-votes, or null if it adds nothing. The first
+     * attempt gets only a headline, because its answers are complete only when the next one begins.
+     */
     private @Nullable Passage attempt(NodeEvent request, Predicate<String> running) {
         Campaign campaign =
                 Campaign.of(request.node(), request.term(), true, voters, List.copyOf(recent));

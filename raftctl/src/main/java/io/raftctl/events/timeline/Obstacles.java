@@ -182,7 +182,10 @@ final class Obstacles {
                 .orElse(journals.covers(node, askedMs) ? null : Kind.SILENT);
     }
 
-    /** Names as few nodes as it can, by taking the one with the most broken links in turn. */
+    /**
+     * Blames the broken links on as few nodes as it can, by taking the one with the most broken
+     * links in turn.
+     */
     private void blameLinks() {
         while (!apart.isEmpty()) {
             Map.Entry<String, Set<String>> worst = Collections.max(

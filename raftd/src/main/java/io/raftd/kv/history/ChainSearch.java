@@ -74,7 +74,8 @@ final class ChainSearch {
     }
 
     /**
-     * {@code start} is the position of the first change after the revision, or of an earlier one.
+     * Prepares a search for the cells at a revision. {@code start} is the position of the first
+     * change after the revision, or of an earlier one.
      */
     ChainSearch(long revision, long base, long start, long maxValueBytes) {
         this.maxValueBytes = maxValueBytes;
@@ -103,7 +104,9 @@ final class ChainSearch {
         return keyBytes + valueBytes;
     }
 
-    /** Goes on as far as the quota allows. At the end it loads one key, and some that follow it. */
+    /**
+     * Searches as far as the quota allows. At the end it loads one key, and some that follow it.
+     */
     void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, Quota quota)
             throws UnreadableChange {
         while (!chains.isEmpty()) {

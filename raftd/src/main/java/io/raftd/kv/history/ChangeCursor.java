@@ -25,7 +25,7 @@ public final class ChangeCursor {
     private boolean interrupted;
 
     /**
-     * Starts behind the first {@code skip} changes of revision {@code from}.
+     * Starts after the first {@code skip} changes of revision {@code from}.
      *
      * @param base the store's revision before the last restore
      * @param withPrevious the keys whose changes are to have the items that they have replaced

@@ -137,7 +137,7 @@ final class ChangeLog {
         return change.position() == open.start;
     }
 
-    /** Has all changes so far written to the files. */
+    /** Ends the current chunk, so that all changes so far are written to the files. */
     void seal() {
         Chunk complete = open;
         open = null;
@@ -243,7 +243,10 @@ final class ChangeLog {
         return deletions;
     }
 
-    /** Does the same for the chunks before the end of an excerpt, which has their lenders. */
+    /**
+     * Replaces the chunks before the end of an excerpt by that excerpt, which has their lenders.
+     * Returns how many deletions they had.
+     */
     long replaceBy(Excerpt lenders) {
         long deletions = forget(chunkAt(lenders.end()));
         if (lenders.pieces() == 0) {

@@ -22,7 +22,10 @@ final class ChangeReader implements ChangeSource {
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowStart;
 
-    /** {@code inHeap} are the newest changes, which the files may not have yet. */
+    /**
+     * Creates a reader of the files. {@code inHeap} are the newest changes, which the files may not
+     * have yet.
+     */
     ChangeReader(HistoryFiles.Input input, List<RecordedChange> inHeap, int windowBytes) {
         this.input = input;
         this.inHeap = inHeap;

@@ -64,7 +64,10 @@ final class ChunkCache {
                 : changes;
     }
 
-    /** Only a lone reader reads ahead. Several would push each other's chunks out of the cache. */
+    /**
+     * Returns the loads for a chunk and for those to read ahead. Only a lone reader reads ahead,
+     * because several would push each other's chunks out of the cache.
+     */
     private List<Load> withReadAhead(List<Chunk> chunks, int first) {
         boolean ahead = loading.isEmpty() && first > 0 && cached.containsKey(chunks.get(first - 1));
         int end = first + 1;

@@ -112,7 +112,7 @@ final class ChunkWriter {
         }
     }
 
-    /** Does what is waiting, even after a failure, and measures the disk. */
+    /** Starts the pending work, even after a failure, and measures the disk. */
     void check() {
         if (busy || closed != null) {
             return;

@@ -18,7 +18,10 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
 
     private final boolean keeping;
 
-    /** Unless it is {@code keeping} them, all bytes are missing as soon as they are written. */
+    /**
+     * Creates empty files. Unless {@code keeping} is set, all bytes are missing as soon as they are
+     * written.
+     */
     HeapFiles(boolean keeping) {
         this.keeping = keeping;
     }

@@ -19,6 +19,18 @@ import org.jspecify.annotations.Nullable;
  * <p>What a node has can differ ({@link #oldestReadable}). It has more for its own clients: the
  * newest revision, and what they ask for with {@link #retainFrom} and {@link #hold}. It has less if
  * its files are damaged or exceed their share of the disk.
+ *
+ * <p>The revisions are ordered as follows:
+ *
+ * <ul>
+ *   <li>{@code compacted <= oldest <= firstChanged}, because a trim moves {@code oldest} past the
+ *       last compaction, and the revision that starts a history has no changes.
+ *   <li>{@code compacted <= oldestResumable}, because no watch may skip a compaction.
+ *   <li>{@code untimedThrough <= newest}, because a snapshot's changes come first.
+ *   <li>{@code copiedFrom <= oldest} while a snapshot copies the changes.
+ *   <li>{@code oldestReadable} can be on either side of {@code oldest}. At the end of each
+ *       revision, it rises to the least of {@code oldest}, {@code retainedFrom} and {@code newest}.
+ * </ul>
  */
 public final class History {
     /** The feature level from which the files may hold a value only once. */

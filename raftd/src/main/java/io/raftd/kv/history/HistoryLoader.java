@@ -25,7 +25,9 @@ public final class HistoryLoader {
     private final History copy;
     private long firstChanged = Long.MAX_VALUE;
 
-    /** {@code spareBytes} tells how much heap the state loaded so far has left. */
+    /**
+     * Creates a loader. {@code spareBytes} returns how much heap the state loaded so far has left.
+     */
     public HistoryLoader(HistorySpace previous, LongSupplier spareBytes) {
         space = previous.forNextStore();
         this.spareBytes = spareBytes;
@@ -56,7 +58,7 @@ public final class HistoryLoader {
         return copy.tombstones().bytes() == 0 ? cell : cell.at(copy.tombstones().take(key));
     }
 
-    /** Gives way to a state that has grown. */
+    /** Drops the tombstones if they no longer fit into the heap, because the state has grown. */
     public void fitHeap() {
         copy.limitTombstones();
     }

@@ -74,7 +74,10 @@ public record HistoryPolicy(long windowMs) {
                 : log.chunks().get(log.chunkAt(log.end() - wanted)).firstRevision;
     }
 
-    /** Does the same for a leader whose disk holds less than the window, about once per window. */
+    /**
+     * Returns the revision to trim to if the leader's disk holds less than the window, or 0. It
+     * moves about once per window.
+     */
     private long oldestEvicted(History history, long nowMs, long least) {
         Chunk gone = history.evicted();
         return gone != null

@@ -21,7 +21,10 @@ final class LenderCheck {
      */
     record Result(List<Chunk> chunks, long needs, long lostThrough) {}
 
-    /** The chunks reach to {@code end}. Revisions before {@code firstWanted} only lend. */
+    /**
+     * Prepares a check of chunks that reach to {@code end}. Revisions before {@code firstWanted}
+     * only lend.
+     */
     LenderCheck(List<Chunk> found, long end, long firstWanted) {
         chunks = new ArrayList<>(found);
         start = found.isEmpty() ? end : found.get(0).start;
@@ -47,7 +50,10 @@ final class LenderCheck {
         return chunk < 0 ? -1 : chunks.get(chunk).lastRevision;
     }
 
-    /** Checks a chunk. One that lacks a lender is divided, so that its later changes stay. */
+    /**
+     * Returns whether a chunk has all its lenders. One that lacks a lender is divided, so that its
+     * later changes stay.
+     */
     private boolean hasAllLenders(int chunk, ChangeSource sequential, ChangeSource scattered)
             throws UnreadableChange {
         if (chunks.get(chunk).needs() >= start) {

@@ -30,7 +30,10 @@ final class Loans {
         }
     }
 
-    /** The excerpt is built in the heap, which therefore limits the allowance too. */
+    /**
+     * Starts a count of lenders. The heap limits the allowance too, because the excerpt is built
+     * there.
+     */
     Loans(HistorySpace space, long allowance) {
         room = Math.min(allowance, space.shortBytes());
     }
@@ -73,8 +76,8 @@ final class Loans {
     }
 
     /**
-     * Does the same for a source that may lack some, because its node has thinned it meanwhile. The
-     * {@link LenderCheck} finds their borrowers.
+     * Works like {@link #copy} for a source that may lack some lenders, because its node has
+     * thinned it meanwhile. The {@link LenderCheck} finds their borrowers.
      */
     boolean copyReadable(ChangeSource source, long from, Excerpt to) {
         while (true) {

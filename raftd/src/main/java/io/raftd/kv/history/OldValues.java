@@ -40,7 +40,10 @@ public final class OldValues {
         void changed(int keys, ObjLongConsumer<byte[]> to, Quota quota);
     }
 
-    /** {@code base} is the store's revision before the last restore. */
+    /**
+     * Creates a reader of the values at a revision. {@code base} is the store's revision before the
+     * last restore.
+     */
     public OldValues(History history, long revision, long base) {
         this.history = history;
         this.revision = revision;

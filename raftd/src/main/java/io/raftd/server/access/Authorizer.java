@@ -88,7 +88,7 @@ public final class Authorizer {
         saveExpected = save;
     }
 
-    /** Returns what this node's peers may expect. */
+    /** Returns the revision of the users and roles that this node's peers may expect. */
     public long rightsRevision() {
         return accounts().restrictedAt();
     }
@@ -238,7 +238,10 @@ public final class Authorizer {
         listeners.add(listener);
     }
 
-    /** Call this after each turn of the node, before reads and watches are served. */
+    /**
+     * Announces changed rights, proposes a missing key for tokens, and ends the waits that are
+     * over. Call this after each turn of the node, before reads and watches are served.
+     */
     public void turn(long now) {
         Accounts accounts = accounts();
         if (accounts != announced) {
@@ -256,7 +259,10 @@ public final class Authorizer {
         }
     }
 
-    /** The leader of a cluster that was made from a backup gives it a key of its own. */
+    /**
+     * Proposes a key for tokens if this node leads. A cluster that was made from a backup needs a
+     * key of its own.
+     */
     private void chooseKey(Accounts accounts) {
         if (choosingKey || node.get().role() != RoleName.LEADER) {
             return;

@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs users in with their passwords. A login writes nothing. */
-public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duration tokenTtl) implements Logins {
+public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duration tokenTtl)
+        implements Logins {
     private static final Logger log = LoggerFactory.getLogger(PasswordLogins.class);
 
     /** How a login has ended. */
@@ -33,7 +34,10 @@ public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duratio
         TOO_EARLY
     }
 
-    /** Passes on the outcome and a token for any node, by the newest passwords. */
+    /**
+     * Checks a login against the newest passwords, and passes on the outcome and a token that any
+     * node accepts.
+     */
     public void issueToken(
             Credentials presented,
             String user,
@@ -42,10 +46,14 @@ public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duratio
             BiConsumer<Outcome, String> then) {
         long expiresMs =
                 tokenTtl.isZero() ? Tokens.NEVER : System.currentTimeMillis() + tokenTtl.toMillis();
-        authorizer.catchUp(() -> new Attempt(presented, user, password, expiresMs, wanted, then).run());
+        authorizer.catchUp(
+                () -> new Attempt(presented, user, password, expiresMs, wanted, then).run());
     }
 
-    /** A right password waits for no leader. If it was changed, the connection ends soon. */
+    /**
+     * Admits or refuses a connection by its password. A correct password waits for no leader. If it
+     * was changed, the connection ends soon.
+     */
     @Override
     public void logIn(
             Credentials presented,
@@ -71,7 +79,10 @@ public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duratio
         attempt.run();
     }
 
-    /** Depends only on what the caller has sent, and so reveals nothing about the user. */
+    /**
+     * Returns the message for a refused login. It depends only on what the caller has sent, and so
+     * reveals nothing about the user.
+     */
     private static String wrongLogin(String password) {
         String space = password.matches("(?s).*[\\h\\v]")
                 ? ", and note that the password ends in a space or a line break"
@@ -154,7 +165,10 @@ public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duratio
             }
         }
 
-        /** An unknown name is not recorded, because it may be a password in the wrong place. */
+        /**
+         * Refuses the login, and records that in the audit trail. An unknown name is not recorded,
+         * because it may be a password in the wrong place.
+         */
         private void refuse(Accounts accounts) {
             String who = accounts.users().containsKey(lane.user()) ? lane.user() : null;
             String reason = who == null ? "unknown user" : "wrong password";
