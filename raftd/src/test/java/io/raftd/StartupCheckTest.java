@@ -12,6 +12,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.file.DiskFiles;
 import java.io.ByteArrayOutputStream;
@@ -64,7 +65,7 @@ class StartupCheckTest {
     }
 
     private DataDirectory open(String id) throws IOException {
-        return DataDirectory.open(
+        return DataDirectories.open(
                         DiskFiles.open(data, ns -> {}),
                         id,
                         DataDirectory.Options.DEFAULT,

@@ -43,12 +43,10 @@ final class RoutingTable {
     private @Nullable Peer leader;
     private long clusterTimeMs;
 
-    /** Creates a table for any cluster. The seed determines the jitter of the backoff. */
-    RoutingTable(List<Endpoint> endpoints, long seed) {
-        this(endpoints, ByteString.EMPTY, seed);
-    }
-
-    /** Creates a table for the given cluster, or for any cluster if the id is empty. */
+    /**
+     * Creates a table for the given cluster, or for any cluster if the id is empty. The seed
+     * determines the jitter of the backoff.
+     */
     RoutingTable(List<Endpoint> endpoints, ByteString cluster, long seed) {
         random = new SplittableRandom(seed);
         choice = new ClusterChoice(endpoints, cluster);

@@ -22,10 +22,6 @@ public record Advice(String problem, List<Step> steps) implements Serializable {
         return new Advice(problem, Steps.prose(steps));
     }
 
-    public static Advice of(String problem, Step step) {
-        return new Advice(problem, List.of(step));
-    }
-
     /** Returns the one-line message for a problem and its steps. */
     public static String join(String problem, String... steps) {
         return of(problem, steps).toString();

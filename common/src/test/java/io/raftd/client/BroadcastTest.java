@@ -20,7 +20,7 @@ class BroadcastTest {
     private static final Endpoint A = new Endpoint("a", 1);
     private static final Endpoint B = new Endpoint("b", 2);
 
-    private final RoutingTable routes = new RoutingTable(List.of(A, B), 1);
+    private final RoutingTable routes = new RoutingTable(List.of(A, B), ByteString.EMPTY, 1);
     private Broadcast broadcast = new Broadcast(routes, false, 0, 1000);
 
     @Test

@@ -30,7 +30,7 @@ class ClusterChoiceTest {
     private static final ByteString REAL = Uuids.bytes(new UUID(1, 1));
     private static final ByteString OTHER = Uuids.bytes(new UUID(2, 2));
 
-    private final RoutingTable routes = new RoutingTable(List.of(A, B, C), 1);
+    private final RoutingTable routes = new RoutingTable(List.of(A, B, C), ByteString.EMPTY, 1);
     private RetryingRequest request =
             new RetryingRequest(routes, RetryPolicy.WRITE, null, 0, TIMEOUT);
     private long now;

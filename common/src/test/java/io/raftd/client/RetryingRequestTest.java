@@ -29,7 +29,7 @@ class RetryingRequestTest {
     private static final Endpoint B = new Endpoint("b", 2);
     private static final Endpoint C = new Endpoint("c", 3);
 
-    private final RoutingTable routes = new RoutingTable(List.of(A, B, C), 1);
+    private final RoutingTable routes = new RoutingTable(List.of(A, B, C), ByteString.EMPTY, 1);
     private RetryingRequest request =
             new RetryingRequest(routes, RetryPolicy.WRITE, null, 0, TIMEOUT);
     private long now;

@@ -8,6 +8,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.Write;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DiskFiles;
@@ -86,7 +87,7 @@ public final class SampleCluster {
     public static Opened open(Path directory, String node) throws IOException {
         Iterator<UUID> ids = Stream.concat(Stream.of(disk(node)), Stream.generate(UUID::randomUUID))
                 .iterator();
-        return DataDirectory.open(
+        return DataDirectories.open(
                 DiskFiles.open(directory, nanos -> {}),
                 node,
                 DataDirectory.Options.DEFAULT,

@@ -15,6 +15,7 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.file.DiskFiles;
 import java.io.ByteArrayOutputStream;
@@ -219,7 +220,7 @@ public final class SampleLog {
     /** Opens the data directory of n1 in the same way as the daemon. */
     public static DataDirectory open(Path directory) throws IOException {
         UUID[] next = {new UUID(3, 2)};
-        return DataDirectory.open(
+        return DataDirectories.open(
                         DiskFiles.open(directory, nanos -> {}),
                         "n1",
                         DataDirectory.Options.DEFAULT,

@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +23,7 @@ class WrittenKeysTest {
     }
 
     private static Transaction deleting(KeyRange keys) {
-        return Transaction.of(new TransactionOp.Delete(keys, false));
+        return unconditional(new TransactionOp.Delete(keys, false));
     }
 
     @Test
@@ -45,7 +46,7 @@ class WrittenKeysTest {
                         bytes("lock"), 1, new Command.Increment(bytes("app/n"), 1))))
                 .isTrue();
         assertThat(app.matches(new Command.Put(bytes("other"), bytes("app/")))).isFalse();
-        assertThat(app.matches(Transaction.of(new TransactionOp.Range(
+        assertThat(app.matches(unconditional(new TransactionOp.Range(
                         KeyRange.prefix(bytes("app/")), 0, 0, TransactionOp.Detail.FULL, false))))
                 .isFalse();
     }

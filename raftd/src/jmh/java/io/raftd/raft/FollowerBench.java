@@ -82,7 +82,7 @@ public class FollowerBench {
 
     private void begin() {
         raft = new Raft(ThreeVoters.N2, InstantLeader.SETTINGS, randomness, EMPTY, now);
-        last = raft.ready();
+        last = raft.ready(true);
         next = 0;
     }
 
@@ -106,7 +106,7 @@ public class FollowerBench {
             raft.persisted(last.write().id());
         }
         raft.step(messages.get(next++));
-        last = raft.ready();
+        last = raft.ready(true);
     }
 
     /** Checks that all entries were appended, and that only the last batch is uncommitted. */

@@ -40,7 +40,7 @@ final class InstantLeader {
         raft = new Raft(ThreeVoters.N1, SETTINGS, new SplittableRandom(1)::nextLong, stored, now);
         now = 2 * SETTINGS.electionTimeout();
         raft.advance(now, 0);
-        last = raft.ready();
+        last = raft.ready(true);
         for (int i = 0; i < TURNS && !raft.canPropose(); i++) {
             turn(List.of());
         }
@@ -70,7 +70,7 @@ final class InstantLeader {
         if (!commands.isEmpty()) {
             raft.propose(commands);
         }
-        last = raft.ready();
+        last = raft.ready(true);
         return last;
     }
 

@@ -349,16 +349,6 @@ public final class StateCodec {
         return answer == Rejected.OVERFLOW ? OVERFLOW : NOT_A_NUMBER;
     }
 
-    /**
-     * Reads a store that has no files and no limits.
-     *
-     * @throws IOException unless the stream holds exactly one valid state. The message gives the
-     *     offset and the problem.
-     */
-    static KeyValueStore read(InputStream in) throws IOException {
-        return (KeyValueStore) new KeyValueStore().read(in);
-    }
-
     /** Opens a serialized state at its start. */
     @FunctionalInterface
     public interface StateSource {

@@ -378,12 +378,10 @@ public final class Raft {
         return role.nextTick();
     }
 
-    /** Ends the turn. Fires the timers that are due and returns the work for the caller. */
-    public Ready ready() {
-        return ready(true);
-    }
-
-    /** Like {@link #ready()}, but hands out committed entries only if {@code apply} is set. */
+    /**
+     * Ends the turn. Fires the timers that are due and returns the work for the caller. Hands out
+     * committed entries only if {@code apply} is set.
+     */
     public Ready ready(boolean apply) {
         checkQuorum();
         if (role instanceof Leader l) {

@@ -49,12 +49,8 @@ public final class AuditTrail {
 
     /**
      * Creates a trail. {@code journal} receives each event's type and fields, and must not block.
+     * {@code usesTls} is false for a node that has no TLS.
      */
-    public AuditTrail(BiConsumer<EventType, Map<String, ?>> journal) {
-        this(journal, true);
-    }
-
-    /** {@code usesTls} is false for a node that has no TLS. */
     public AuditTrail(BiConsumer<EventType, Map<String, ?>> journal, boolean usesTls) {
         this.journal = journal;
         coversPlain = usesTls;

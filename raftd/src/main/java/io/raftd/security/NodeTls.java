@@ -56,11 +56,7 @@ public final class NodeTls {
      * @param anonymous whether clients with TLS need no certificate
      * @param tlsVersions the JDK's names of the allowed versions
      */
-    public record Accepted(boolean plain, boolean anonymous, List<String> tlsVersions) {
-        public Accepted(boolean plain, List<String> tlsVersions) {
-            this(plain, false, tlsVersions);
-        }
-    }
+    public record Accepted(boolean plain, boolean anonymous, List<String> tlsVersions) {}
 
     /**
      * What the other side presented in a handshake.

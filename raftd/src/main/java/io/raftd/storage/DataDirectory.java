@@ -152,16 +152,10 @@ public final class DataDirectory implements Storage {
      * disk id. The returned state is durable.
      *
      * @param uuids supplies random values for the disk id and for segment nonces
+     * @param reader if not null, loads the newest snapshot while that is verified, so that the file
+     *     is read only once
      * @throws StorageFailure if the directory is damaged, or belongs to another node or to a
      *     removed replica
-     */
-    public static Opened open(DataFiles files, String node, Options options, Supplier<UUID> uuids) {
-        return open(files, node, options, uuids, new HistoryDirectory(files), null);
-    }
-
-    /**
-     * Opens a node's directory. If there is a {@code reader}, it loads the newest snapshot while
-     * that is verified, so that the file is read only once.
      */
     public static Opened open(
             DataFiles files,

@@ -9,6 +9,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.file.DiskFiles;
 import java.io.IOException;
@@ -41,7 +42,7 @@ class ExitCodeTest {
     }
 
     private static DataDirectory open(Path data) throws IOException {
-        return DataDirectory.open(
+        return DataDirectories.open(
                         DiskFiles.open(data, ns -> {}),
                         "n1",
                         DataDirectory.Options.DEFAULT,

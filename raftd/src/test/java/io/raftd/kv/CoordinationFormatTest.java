@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import static io.raftd.kv.RecordContents.assertSame;
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.kv.TestLog.bytes;
 import static io.raftd.kv.TestLog.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +65,7 @@ class CoordinationFormatTest {
                             List.of(new Comparison(
                                     KeyRange.of(K), Target.MOD_REVISION, Relation.GREATER, 7, V)),
                             List.of(),
-                            List.of(Transaction.of())),
+                            List.of(unconditional())),
                     "01 00000001 000000016b 00000000 02 01" + n(7) + "0000000176 00000000 00000001"
                             + "01 00000000 00000000 00000000"),
             operation(
@@ -118,7 +119,7 @@ class CoordinationFormatTest {
             "00 4a13bd096b1228a5" + n(4));
 
     private static Pinned operation(TransactionOp op, String hex) {
-        return new Pinned(Transaction.of(op), "01 00000000 00000001" + hex + "00000000");
+        return new Pinned(unconditional(op), "01 00000000 00000001" + hex + "00000000");
     }
 
     private static String n(long number) {
@@ -211,7 +212,7 @@ class CoordinationFormatTest {
         long sequence = 0;
         for (Command command : List.of(
                 new Command.Put(K, V),
-                Transaction.of(new TransactionOp.Put(K, K, Expiry.TTL, 500, true)),
+                unconditional(new TransactionOp.Put(K, K, Expiry.TTL, 500, true)),
                 new Compact(9))) {
             log.timeMs += 10;
             store.apply(
@@ -220,7 +221,7 @@ class CoordinationFormatTest {
         assertThat(snapshot(store.view()))
                 .asHexString()
                 .isEqualToIgnoringCase(HexFormat.of().formatHex(STATE));
-        assertThat(snapshot(StateCodec.read(new ByteArrayInputStream(STATE)).view()))
+        assertThat(snapshot(TestLog.readStore(new ByteArrayInputStream(STATE)).view()))
                 .isEqualTo(STATE);
     }
 
@@ -230,7 +231,7 @@ class CoordinationFormatTest {
                 IntStream.range(0, 8 * STATE.length).mapToObj(bit -> flip(STATE, bit));
         Stream.concat(flipped, wrongLengths(STATE)).forEach(bad -> {
             assertThatIOException()
-                    .isThrownBy(() -> StateCodec.read(new ByteArrayInputStream(bad)));
+                    .isThrownBy(() -> TestLog.readStore(new ByteArrayInputStream(bad)));
             assertThatIOException()
                     .isThrownBy(() ->
                             StateReader.open(new ByteArrayInputStream(bad)).end());

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.kv.TestLog.bytes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -107,10 +108,10 @@ class CoordinationLimitsTest {
     @Test
     void hugeDeleteIsCompleteButItsAnswersAreBounded() {
         for (int i = 0; i < 17; i++) {
-            apply(Transaction.of(put("k" + i, 1 << 20)));
+            apply(unconditional(put("k" + i, 1 << 20)));
         }
         TransactionResult result =
-                (TransactionResult) apply(Transaction.of(new TransactionOp.Delete(ALL, true)));
+                (TransactionResult) apply(unconditional(new TransactionOp.Delete(ALL, true)));
         assertThat(result.summary()).isEqualTo(new Executed(19, Executed.NONE_FAILED, 17));
         assertThat(result.results().get(0).items()).hasSize(4);
         assertThat(result.results().get(0).more()).isTrue();
@@ -123,9 +124,9 @@ class CoordinationLimitsTest {
         Transaction either =
                 new Transaction(List.of(), List.of(put("a", 1)), List.of(delete, delete));
         assertThat(either.duplicateKey()).isNull();
-        assertThat(Transaction.of(either, put("b", 1)).duplicateKey()).isEqualTo(bytes("b"));
-        assertThat(Transaction.of(either, delete).duplicateKey()).isEqualTo(bytes("a"));
-        assertThat(Transaction.of(Transaction.of(put("a", 1), put("a", 2))).duplicateKey())
+        assertThat(unconditional(either, put("b", 1)).duplicateKey()).isEqualTo(bytes("b"));
+        assertThat(unconditional(either, delete).duplicateKey()).isEqualTo(bytes("a"));
+        assertThat(unconditional(unconditional(put("a", 1), put("a", 2))).duplicateKey())
                 .isEqualTo(bytes("a"));
     }
 }

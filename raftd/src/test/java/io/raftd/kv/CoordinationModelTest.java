@@ -1,6 +1,8 @@
 package io.raftd.kv;
 
 import static io.raftd.kv.RecordContents.assertSame;
+import static io.raftd.kv.TestCommands.restoreOf;
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.kv.TestLog.snapshot;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -174,7 +176,7 @@ class CoordinationModelTest {
         UUID id = new UUID(1, answered.size());
         RestoreTotals totals = new RestoreTotals();
         backup.forEach(pair -> totals.add(pair.key(), pair.value()));
-        applyInSession(totals.begin(id));
+        applyInSession(restoreOf(totals, id));
         if (!backup.isEmpty()) {
             applyInSession(new RestoreStep.Batch(id, 0, backup));
         }
@@ -216,7 +218,7 @@ class CoordinationModelTest {
     }
 
     private void compareReads(RandomCoordination draw) {
-        Transaction read = Transaction.of(draw.read());
+        Transaction read = unconditional(draw.read());
         assertSame(
                 requireNonNull(
                         new TransactionRun(store.keys(), read).run(new Quota(Long.MAX_VALUE))),

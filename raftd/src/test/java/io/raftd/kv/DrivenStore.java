@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.unconditional;
+
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.MvccCommand;
@@ -12,7 +14,6 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.raft.model.EntryType;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class DrivenStore {
 
     /** Writes the keys in one revision, and returns that revision. */
     public long put(int valueBytes, String... keys) {
-        Transaction puts = Transaction.of(Stream.of(keys)
+        Transaction puts = unconditional(Stream.of(keys)
                 .map(key -> new TransactionOp.Put(
                         TestLog.bytes(key),
                         new byte[valueBytes],

@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.importOf;
+import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +15,6 @@ import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.KeyView;
@@ -104,7 +105,7 @@ class HistoryFilesTest extends HistoryModel {
         totals.add(pair);
         long sequence = 0;
         for (Command step : List.of(
-                totals.beginImport(id, 5_000_000),
+                importOf(totals, id, 5_000_000),
                 new RestoreStep.Batch(id, 0, List.of(pair)),
                 new RestoreStep.Commit(id))) {
             entries.add(log.command(new SessionStamp(id, ++sequence, sequence, 0), step));
@@ -220,7 +221,7 @@ class HistoryFilesTest extends HistoryModel {
         FiledStore damaged = restart(node.disk.killed(), snapshot);
         damaged.files().forEach(damaged.disk::remove);
         FiledStore without = restart(new CrashableFiles(), snapshot);
-        TransactionResult full = (TransactionResult) apply(Transaction.of(
+        TransactionResult full = (TransactionResult) apply(unconditional(
                 new TransactionOp.Delete(FiledStore.ALL, false),
                 new TransactionOp.Range(FiledStore.ALL, 100, 0, TransactionOp.Detail.FULL, true)));
         assertThat(full.results().get(1).items())
@@ -243,7 +244,7 @@ class HistoryFilesTest extends HistoryModel {
 
     private QueryResult.Cost costOfReading(long at) {
         return (QueryResult.Cost)
-                node.store.query(new Query.Cost(Transaction.of(new TransactionOp.Range(
+                node.store.query(new Query.Cost(unconditional(new TransactionOp.Range(
                         KeyRange.of(TestLog.bytes("k0")),
                         at,
                         0,
@@ -316,7 +317,7 @@ class HistoryFilesTest extends HistoryModel {
             put("k" + i, 500);
         }
         Entry deletion = log.command(
-                SessionStamp.NONE, Transaction.of(new TransactionOp.Delete(FiledStore.ALL, false)));
+                SessionStamp.NONE, unconditional(new TransactionOp.Delete(FiledStore.ALL, false)));
         node.finishJobs();
         Quota unlimited = new Quota(Long.MAX_VALUE);
         assertThat(node.store.apply(deletion, unlimited)).isNull();

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.StoreReader;
@@ -91,7 +91,7 @@ abstract class HistoryModel {
                         old == null ? 1 : old.version() + 1));
         changes.add(new Change(key, revision, keys.get(name), old));
         states.put(revision, List.copyOf(keys.values()));
-        apply(Transaction.of(
+        apply(unconditional(
                 new TransactionOp.Put(key, value, TransactionOp.Expiry.NEVER, 0, false)));
     }
 
@@ -101,7 +101,7 @@ abstract class HistoryModel {
         gone.values().forEach(old -> changes.add(new Change(old.key(), revision, null, old)));
         gone.clear();
         states.put(revision, List.copyOf(keys.values()));
-        apply(Transaction.of(
+        apply(unconditional(
                 new TransactionOp.Delete(KeyRange.prefix(TestLog.bytes(prefix)), false)));
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.CommandCodec;
@@ -51,7 +52,7 @@ class HistoryPolicyTest {
     }
 
     private void put(String key, int valueBytes) {
-        Transaction put = Transaction.of(new TransactionOp.Put(
+        Transaction put = unconditional(new TransactionOp.Put(
                 TestLog.bytes(key), new byte[valueBytes], Expiry.NEVER, 0, false));
         store.apply(log.command(SessionStamp.NONE, put));
         upkeep();

@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.importOf;
+import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.kv.TestLog.bytes;
 import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,7 +90,7 @@ class ImportTest {
         LEASES.forEach(totals::add);
         pairs.forEach(totals::add);
         id = new UUID(1, sequence);
-        return apply(totals.beginImport(id, revision));
+        return apply(importOf(totals, id, revision));
     }
 
     private void stage(long revision, List<Pair> pairs) {
@@ -228,7 +230,7 @@ class ImportTest {
         RestoreTotals totals = new RestoreTotals();
         totals.add(bytes("c"), bytes(""));
         id = new UUID(2, 2);
-        apply(totals.begin(id));
+        apply(restoreOf(totals, id));
         apply(new Batch(id, 0, List.of(new Pair(bytes("c"), bytes("")))));
         apply(new Commit(id));
 

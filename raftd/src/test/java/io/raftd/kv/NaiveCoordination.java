@@ -373,7 +373,7 @@ final class NaiveCoordination {
         List<Item> shown = all.stream()
                 .filter(item -> wanted)
                 .limit(range.limit() == 0 ? all.size() : range.limit())
-                .map(item -> range.detail() == Detail.KEYS ? item.withValue(new byte[0]) : item)
+                .map(item -> range.detail() == Detail.KEYS ? withoutValue(item) : item)
                 .toList();
         // If no count was requested, the store stops counting one key after the returned keys.
         int count = range.count() ? all.size() : Math.min(all.size(), shown.size() + 1);
@@ -436,5 +436,15 @@ final class NaiveCoordination {
 
     private static int length(@Nullable Item item) {
         return item == null ? 0 : item.value().length;
+    }
+
+    private static Item withoutValue(Item item) {
+        return new Item(
+                item.key(),
+                new byte[0],
+                item.createRevision(),
+                item.modRevision(),
+                item.version(),
+                item.lease());
     }
 }

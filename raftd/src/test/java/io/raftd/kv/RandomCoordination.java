@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.unconditional;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Comparison;
@@ -21,7 +23,6 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Range;
-
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -57,7 +58,7 @@ record RandomCoordination(SplittableRandom random, NaiveCoordination model) {
             }
             case 16 -> new Confined(key(), some(3, this::lease), command());
             case 17 -> Revoke.ifEmpty(lease());
-            case 13, 14, 15 -> Transaction.of(put());
+            case 13, 14, 15 -> unconditional(put());
             default ->
                 Stream.generate(() -> transaction(2))
                         .filter(t -> t.duplicateKey() == null)

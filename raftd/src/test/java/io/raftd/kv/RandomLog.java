@@ -1,5 +1,8 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.restoreOf;
+import static io.raftd.kv.TestCommands.unconditional;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Command;
@@ -23,7 +26,6 @@ import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Range;
 import io.raftd.raft.model.Entry;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -129,7 +131,7 @@ final class RandomLog {
             queued.add(new Batch(id, i, pairs));
         }
         queued.add(new Commit(id));
-        return totals.begin(id);
+        return restoreOf(totals, id);
     }
 
     /** Writes a run of keys, often with one lease. */
@@ -137,7 +139,7 @@ final class RandomLog {
         int first = random.nextInt(KEYS);
         Expiry expiry = pick(Expiry.NEVER, Expiry.LEASE, Expiry.LEASE, Expiry.TTL);
         long operand = expiry == Expiry.TTL ? 3000 : lease();
-        return Transaction.of(IntStream.range(first, first + (oneIn(4) ? 400 : 60))
+        return unconditional(IntStream.range(first, first + (oneIn(4) ? 400 : 60))
                 .mapToObj(i -> new TransactionOp.Put(key(i), value(), expiry, operand, false))
                 .toArray(TransactionOp[]::new));
     }

@@ -177,7 +177,7 @@ class ReleasedStoreTest {
             byte[] bytes = TestLog.snapshot(store.view());
             // The snapshot of a trimmed history lacks the changes.
             if (random.nextBoolean() && bytes[0] != StateCodec.TRIMMED) {
-                store = StateCodec.read(new ByteArrayInputStream(bytes));
+                store = TestLog.readStore(new ByteArrayInputStream(bytes));
             }
             return bytes;
         }

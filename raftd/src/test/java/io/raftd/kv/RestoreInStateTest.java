@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.kv.TestLog.bytes;
 import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +41,7 @@ class RestoreInStateTest {
         TestLog log = new TestLog();
         RestoreTotals totals = new RestoreTotals();
         totals.add(bytes("r"), bytes("1"));
-        RestoreStep.Begin begin = totals.begin(FIRST);
+        RestoreStep.Begin begin = restoreOf(totals, FIRST);
         List<Command> commands = List.of(
                 new Command.Put(bytes("a"), bytes("1")),
                 new Command.Put(bytes("b"), bytes("2")),

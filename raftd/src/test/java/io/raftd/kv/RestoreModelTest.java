@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.kv.TestLog.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,7 +79,7 @@ class RestoreModelTest {
             number = 0;
             RestoreTotals totals = new RestoreTotals();
             pairs.forEach(pair -> totals.add(pair.key(), pair.value()));
-            Begin begin = totals.begin(id);
+            Begin begin = restoreOf(totals, id);
             return random.nextInt(10) == 0
                     ? new Begin(id, begin.items(), begin.bytes() << 40, begin.digest())
                     : begin;

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.kv.TestLog.bytes;
 import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,7 +61,7 @@ class RestoreTest {
     private static Begin begin(UUID id, List<Pair> pairs) {
         RestoreTotals totals = new RestoreTotals();
         pairs.forEach(pair -> totals.add(pair.key(), pair.value()));
-        return totals.begin(id);
+        return restoreOf(totals, id);
     }
 
     private static Batch batch(int number) {

@@ -40,12 +40,12 @@ class StateReaderTest {
         try {
             summary = StateReader.open(new ByteArrayInputStream(state)).end();
         } catch (IOException e) {
-            assertThatThrownBy(() -> StateCodec.read(new ByteArrayInputStream(state)))
+            assertThatThrownBy(() -> TestLog.readStore(new ByteArrayInputStream(state)))
                     .isInstanceOf(IOException.class)
                     .hasMessage(e.getMessage());
             throw e;
         }
-        KeyValueStore store = StateCodec.read(new ByteArrayInputStream(state));
+        KeyValueStore store = TestLog.readStore(new ByteArrayInputStream(state));
         assertThat(store.digest()).isEqualTo(summary.digest());
         return store;
     }
@@ -288,7 +288,7 @@ class StateReaderTest {
                     return super.read(b, from, Math.min(length, 1 + random.nextInt(most)));
                 }
             };
-            KeyValueStore read = StateCodec.read(in);
+            KeyValueStore read = TestLog.readStore(in);
             assertThat(Arrays.equals(StateCodecTest.written(read.view()), state))
                     .isTrue();
         }
@@ -312,7 +312,7 @@ class StateReaderTest {
         for (int length = 0; length <= state.length; length++) {
             InputStream in =
                     new SequenceInputStream(new ByteArrayInputStream(state, 0, length), failing);
-            assertThatThrownBy(() -> StateCodec.read(in)).isSameAs(broken);
+            assertThatThrownBy(() -> TestLog.readStore(in)).isSameAs(broken);
         }
     }
 }

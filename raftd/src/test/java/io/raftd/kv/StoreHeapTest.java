@@ -1,12 +1,12 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeyView;
@@ -50,7 +50,7 @@ class StoreHeapTest {
                 .array();
         return log.command(
                 SessionStamp.NONE,
-                Transaction.of(new TransactionOp.Put(key, new byte[valueBytes], expiry, 1, false)));
+                unconditional(new TransactionOp.Put(key, new byte[valueBytes], expiry, 1, false)));
     }
 
     private Entry put(int number) {
@@ -93,7 +93,7 @@ class StoreHeapTest {
         }
         assertThat(usedHeap() - before).isLessThan(store.heapBytes() + plan.heap() / 24);
         Entry deletion = log.command(
-                SessionStamp.NONE, Transaction.of(new TransactionOp.Delete(FiledStore.ALL, false)));
+                SessionStamp.NONE, unconditional(new TransactionOp.Delete(FiledStore.ALL, false)));
         while (store.apply(deletion, new Quota(plan.state() / 4)) == null) {
             assertThat(usedHeap() - before).isLessThan(plan.store() + plan.heap() / 24);
         }
@@ -109,8 +109,7 @@ class StoreHeapTest {
                 .forEach(i -> store.apply(put(i, 2000, 0, TransactionOp.Expiry.NEVER)));
         long before = store.reader().revision();
         store.apply(log.command(
-                SessionStamp.NONE,
-                Transaction.of(new TransactionOp.Delete(FiledStore.ALL, false))));
+                SessionStamp.NONE, unconditional(new TransactionOp.Delete(FiledStore.ALL, false))));
         store.apply(put(0));
         assertThat(store.reader().check(before)).isNull();
         try (KeyView view = store.reader().keys(before)) {

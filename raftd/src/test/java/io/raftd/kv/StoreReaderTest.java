@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static io.raftd.kv.TestCommands.restoreOf;
+import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.fixture.Sample;
@@ -139,7 +141,7 @@ class StoreReaderTest {
         store.apply(log.raise());
         apply(new Grant(1, 1000));
         for (int i = 0; i < KEYS; i++) {
-            apply(Transaction.of(put("key" + i, 1)));
+            apply(unconditional(put("key" + i, 1)));
         }
     }
 
@@ -170,7 +172,7 @@ class StoreReaderTest {
     @Test
     void rangeDeleteIsAppliedInSlices() {
         fill();
-        applyInSlices(Transaction.of(new TransactionOp.Delete(ALL, false), put("new", 0)), 1);
+        applyInSlices(unconditional(new TransactionOp.Delete(ALL, false), put("new", 0)), 1);
     }
 
     @Test
@@ -191,7 +193,7 @@ class StoreReaderTest {
         fill();
         UUID id = new UUID(1, 1);
         store.apply(log.command(
-                new SessionStamp(TestLog.session(2), 1, 1, 0), new RestoreTotals().begin(id)));
+                new SessionStamp(TestLog.session(2), 1, 1, 0), restoreOf(new RestoreTotals(), id)));
         applyInSlices(new Commit(id), KEYS);
     }
 
@@ -200,7 +202,7 @@ class StoreReaderTest {
         fill();
         long before = contents(0);
         apply(new LimitHistory(1000));
-        apply(Transaction.of(new TransactionOp.Delete(ALL, false)));
+        apply(unconditional(new TransactionOp.Delete(ALL, false)));
         long revision = totals().revision();
         assertThat(totals().historyBytes()).isZero();
         assertThat(store.reader().oldestRevision()).isEqualTo(revision);
@@ -208,7 +210,7 @@ class StoreReaderTest {
         ChangeCursor last = store.reader().changes(revision, KEYS - 1, null);
         assertThat(last.advance(new Quota(0)) && last.endsRevision()).isTrue();
         assertThat(last.key()).isEqualTo(TestLog.bytes("key999"));
-        apply(Transaction.of(put("new", 0)));
+        apply(unconditional(put("new", 0)));
         assertThat(store.reader().oldestRetained()).isEqualTo(revision + 1);
         assertThat(store.keys().history().tombstones().bytes()).isZero();
     }
@@ -230,9 +232,9 @@ class StoreReaderTest {
         fill();
         long revision = totals().revision();
         for (int i = 0; i < KEYS; i++) {
-            apply(Transaction.of(put("key" + i, 0)));
+            apply(unconditional(put("key" + i, 0)));
         }
-        apply(Transaction.of(put("key2new", 0)));
+        apply(unconditional(put("key2new", 0)));
         try (KeyView view = store.reader().keys(revision)) {
             KeyCount count = view.count(ALL);
             int steps = 0;
@@ -248,12 +250,13 @@ class StoreReaderTest {
     void countsLocksAndTheirWaiters() throws IOException {
         store.apply(log.raise());
         for (String key : List.of("a/1", "a/2", "a/3", "b/1", "a/1", "no-queue")) {
-            apply(Transaction.of(put(LockKeys.PREFIX + key, 0)));
+            apply(unconditional(put(LockKeys.PREFIX + key, 0)));
         }
         assertThat(List.of(totals().locks(), totals().lockWaiters())).containsExactly(2L, 2L);
-        apply(Transaction.of(new TransactionOp.Delete(
+        apply(unconditional(new TransactionOp.Delete(
                 KeyRange.prefix(TestLog.bytes(LockKeys.queue("a"))), false)));
-        KeyTable loaded = StateCodec.read(new ByteArrayInputStream(TestLog.snapshot(store.view())))
+        KeyTable loaded = TestLog.readStore(
+                        new ByteArrayInputStream(TestLog.snapshot(store.view())))
                 .keys()
                 .table();
         assertThat(List.of(totals().locks(), totals().lockWaiters())).containsExactly(1L, 0L);
@@ -268,7 +271,7 @@ class StoreReaderTest {
         Transaction comparing = new Transaction(
                 Stream.generate(() -> all).limit(64).toList(), List.of(put("a", 0)), List.of());
         Transaction counting =
-                Transaction.of(Stream.generate(() -> new Range(ALL, 0, 0, Detail.NONE, true))
+                unconditional(Stream.generate(() -> new Range(ALL, 0, 0, Detail.NONE, true))
                         .limit(64)
                         .toArray(TransactionOp[]::new));
         assertThat(isExcessive(comparing, 1)).isFalse();
@@ -277,7 +280,7 @@ class StoreReaderTest {
     }
 
     private boolean isExcessive(Transaction nested, int times) {
-        Transaction outer = Transaction.of(
+        Transaction outer = unconditional(
                 Stream.generate(() -> nested).limit(times).toArray(TransactionOp[]::new));
         return ((QueryResult.Cost) store.query(new Query.Cost(outer))).excessive();
     }

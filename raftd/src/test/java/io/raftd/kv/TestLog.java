@@ -14,6 +14,7 @@ import io.raftd.raft.model.EntryType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -71,10 +72,15 @@ public final class TestLog {
 
     /** Returns the store that a view's snapshot gives, without files. */
     static KeyValueStore load(StateMachine.View view) throws IOException {
-        return StateCodec.read(new ByteArrayInputStream(snapshot(view)));
+        return readStore(new ByteArrayInputStream(snapshot(view)));
     }
 
     static UUID session(long n) {
         return new UUID(0x5e55_1000_0000_0000L, n);
+    }
+
+    /** Reads a store that has no files and no limits. */
+    static KeyValueStore readStore(InputStream in) throws IOException {
+        return (KeyValueStore) new KeyValueStore().read(in);
     }
 }

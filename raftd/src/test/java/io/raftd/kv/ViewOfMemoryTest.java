@@ -22,7 +22,7 @@ class ViewOfMemoryTest {
             store.apply(log.next(store.reader().revision()));
             if (i == 60 || i % 300 == 20) {
                 byte[] bytes = TestLog.snapshot(store.viewOfMemory());
-                KeyValueStore read = StateCodec.read(new ByteArrayInputStream(bytes));
+                KeyValueStore read = TestLog.readStore(new ByteArrayInputStream(bytes));
                 formats.add(bytes[0]);
                 assertThat(digestWithoutHistory(read)).isEqualTo(digestWithoutHistory(store));
             }

@@ -100,7 +100,7 @@ class MembershipChangesTest {
     }
 
     private void persist() {
-        Write write = raft.ready().write();
+        Write write = raft.ready(true).write();
         if (write != null) {
             raft.persisted(write.id());
         }
@@ -164,7 +164,7 @@ class MembershipChangesTest {
         assertThat(raft.configuration().isJoint()).isTrue();
         changes.settle();
         assertThat(answers).as("answers while the configuration is joint").isEmpty();
-        Write leaveJoint = Objects.requireNonNull(raft.ready().write());
+        Write leaveJoint = Objects.requireNonNull(raft.ready(true).write());
         assertThat(raft.configuration().isJoint()).isFalse();
         changes.settle();
         assertThat(answers)
@@ -230,7 +230,7 @@ class MembershipChangesTest {
 
         answers.clear();
         replicate();
-        raft.ready();
+        raft.ready(true);
         assertThat(raft.configuration().isJoint()).isFalse();
         ask(DEMOTE, null, false);
         refused(Reason.BUSY, "in progress");

@@ -7,7 +7,7 @@ import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Settings;
 import io.raftd.storage.CrashableFiles;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
 import java.util.List;
@@ -25,7 +25,7 @@ class NodeStartTest {
     void fullDiskIsCheckedForSpace(long start) {
         ManualPorts ports = new ManualPorts();
         ports.full = true;
-        Opened opened = DataDirectory.open(
+        Opened opened = DataDirectories.open(
                 new CrashableFiles(), "n1", new Options(64 << 10), UUID::randomUUID);
         Node node = new Node(
                 opened.recovered(),

@@ -29,7 +29,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.CrashableFiles;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
 import java.io.IOException;
@@ -98,7 +98,7 @@ class NodeTest {
     }
 
     private static Opened open(CrashableFiles files) {
-        return DataDirectory.open(files, "n1", new Options(64 << 10), UUID::randomUUID);
+        return DataDirectories.open(files, "n1", new Options(64 << 10), UUID::randomUUID);
     }
 
     @BeforeEach

@@ -172,7 +172,7 @@ class SnapshotCoordinatorTest {
     /** Runs n1 until it has applied all committed entries. Writes to the log stay pending. */
     private void turns() {
         do {
-            Ready ready = n1.ready();
+            Ready ready = n1.ready(true);
             unwritten = ready.write() == null ? unwritten : ready.write();
             ready.fetches().forEach(f -> n1.fetched(f, List.of(GENESIS)));
             for (Entry e : ready.committed()) {
@@ -203,9 +203,9 @@ class SnapshotCoordinatorTest {
     private static Entry second() {
         Raft n2 = core(N2);
         n2.step(new Message.TimeoutNow(N3, N2, 0));
-        n2.persisted(requireNonNull(n2.ready().write()).id());
+        n2.persisted(requireNonNull(n2.ready(true).write()).id());
         n2.step(new Message.VoteReply(N3, N2, 1, VoteReason.GRANTED));
-        return requireNonNull(n2.ready().write()).entries().get(0);
+        return requireNonNull(n2.ready(true).write()).entries().get(0);
     }
 
     private static Snapshot snapshotAt(Entry e) {

@@ -20,7 +20,7 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.CrashableFiles;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
 import io.raftd.storage.file.ArchivedFiles;
@@ -48,7 +48,7 @@ class SnapshotInputsTest {
 
     private final CrashableFiles files = new CrashableFiles();
     private final Opened opened =
-            DataDirectory.open(files, "n1", new Options(64 << 10), UUID::randomUUID);
+            DataDirectories.open(files, "n1", new Options(64 << 10), UUID::randomUUID);
     private final ArrayDeque<Runnable> disk = new ArrayDeque<>();
     private final ArrayDeque<Runnable> background = new ArrayDeque<>();
     private final ArrayDeque<Input> completed = new ArrayDeque<>();
@@ -255,7 +255,7 @@ class SnapshotInputsTest {
         assertThat(answers.value().index()).isEqualTo(first.index() + laterWrites);
         assertThat(files.list("damaged"))
                 .isEqualTo(harm.equals("deleted") ? List.of() : List.of(name));
-        assertThat(DataDirectory.open(
+        assertThat(DataDirectories.open(
                                 files.powerLost(), "n1", new Options(64 << 10), UUID::randomUUID)
                         .recovered()
                         .snapshot())
@@ -310,7 +310,7 @@ class SnapshotInputsTest {
                     .hasSize((int) Math.min(30_000, taken.bytes() - file.size()));
             file.write(part.value().bytes());
         }
-        assertThat(SnapshotReader.verify(new ByteArrayInputStream(file.toByteArray())))
+        assertThat(new SnapshotReader(new ByteArrayInputStream(file.toByteArray())).end())
                 .isEqualTo(taken);
         Answers<SnapshotPart> end = read(taken, taken.bytes(), 10);
         settle();
@@ -389,7 +389,7 @@ class SnapshotInputsTest {
     @Test
     void nodeWithoutClusterRefusesSnapshotRequests() {
         Node waiting = new Node(
-                DataDirectory.open(
+                DataDirectories.open(
                                 new CrashableFiles(), "n2", new Options(64 << 10), UUID::randomUUID)
                         .recovered(),
                 new NodeOptions(

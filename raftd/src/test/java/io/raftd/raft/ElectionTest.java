@@ -338,7 +338,7 @@ class ElectionTest {
         n1.step(new TimeoutNow(TestCluster.id("n2"), N1, 0));
         for (int i = 1; i <= 5; i++) {
             n1.advance(n1.nextTick(), 0);
-            assertThat(n1.ready().messages()).isEmpty();
+            assertThat(n1.ready(true).messages()).isEmpty();
         }
         assertThat(n1.term()).isZero();
         assertThat(n1.nextTick()).isEqualTo(6 * TestCluster.SETTINGS.electionTimeout());
@@ -355,15 +355,15 @@ class ElectionTest {
                 new StoredState(HardState.NONE, null, log.summary()),
                 0);
         n1.step(requestVote("n2", "n1", 1, log));
-        Write write = n1.ready().write();
+        Write write = n1.ready(true).write();
         assertThat(write).isEqualTo(new Write(1, new HardState(1, null), null, List.of()));
         n1.persisted(1);
-        assertThat(n1.ready().messages())
+        assertThat(n1.ready(true).messages())
                 .containsExactly(
                         new VoteReply(N1, TestCluster.id("n2"), 1, VoteReason.NOT_A_MEMBER));
         n1.advance(TestCluster.SETTINGS.electionTimeout(), 0);
         n1.step(Messages.preVote("n2", "n1", 2, log));
-        assertThat(n1.ready().messages())
+        assertThat(n1.ready(true).messages())
                 .containsExactly(
                         new PreVoteReply(N1, TestCluster.id("n2"), 1, 2, VoteReason.NOT_A_MEMBER));
     }
@@ -382,9 +382,9 @@ class ElectionTest {
                 new StoredState(HardState.NONE, null, log.summary()),
                 0);
         n1.step(new TimeoutNow(TestCluster.id("n2"), N1, 0));
-        n1.ready();
+        n1.ready(true);
         n1.persisted(1);
-        assertThat(n1.ready().messages()).extracting(m -> m.to().node()).containsExactly("n2");
+        assertThat(n1.ready(true).messages()).extracting(m -> m.to().node()).containsExactly("n2");
         n1.step(new VoteReply(TestCluster.id("n3"), N1, 1, VoteReason.GRANTED));
         assertThat(n1.roleName()).isEqualTo(RoleName.CANDIDATE);
         Raft n3 = new Raft(

@@ -378,7 +378,7 @@ class InstallSnapshotTest {
                 bound -> 0,
                 new StoredState(new HardState(2, null), null, log.summary()),
                 0);
-        n3.ready();
+        n3.ready(true);
         return n3;
     }
 
@@ -392,10 +392,10 @@ class InstallSnapshotTest {
         TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 5, log, 4));
-        n3.ready();
+        n3.ready(true);
         for (int i = 0; i < 2; i++) {
             n3.step(install(log.snapshot(3), 2));
-            Ready ready = n3.ready();
+            Ready ready = n3.ready(true);
             assertThat(ready.chunk()).isNull();
             assertThat(ready.write()).isNull();
             assertThat(ready.messages()).containsExactly(new AppendReply(N3, N1, 2, 5, 0));
@@ -403,7 +403,7 @@ class InstallSnapshotTest {
         assertThat(n3.install(log.snapshot(4))).isFalse();
         assertThat(n3.lastIndex()).isEqualTo(5);
         assertThat(n3.commit()).isEqualTo(4);
-        assertThat(n3.ready().write()).isNull();
+        assertThat(n3.ready(true).write()).isNull();
     }
 
     @Case("S23")
@@ -412,9 +412,9 @@ class InstallSnapshotTest {
         TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 1, 1, log, 1));
-        n3.ready();
+        n3.ready(true);
         assertThat(n3.install(log.snapshot(4))).isTrue();
-        Ready ready = n3.ready();
+        Ready ready = n3.ready(true);
         assertThat(ready.write()).isNull();
         assertThat(ready.messages()).containsExactly(new AppendReply(N3, N1, 2, 4, 0));
         assertThat(n3.lastIndex()).isEqualTo(5);
@@ -428,10 +428,10 @@ class InstallSnapshotTest {
         TermLog leaders = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(cluster.log(1, 1, 1, 1, 1));
         n3.step(append("n1", "n3", 2, 1, 1, leaders, 1));
-        n3.ready();
+        n3.ready(true);
         Snapshot snapshot = leaders.snapshot(5);
         assertThat(n3.install(snapshot)).isTrue();
-        Ready ready = n3.ready();
+        Ready ready = n3.ready(true);
         assertThat(ready.write()).isEqualTo(new Write(1, null, snapshot, List.of()));
         assertThat(ready.events()).contains(new Event.SnapshotInstalled(2, 5, 2));
         assertThat(ready.messages()).containsExactly(new AppendReply(N3, N1, 2, 5, 0));
@@ -441,7 +441,7 @@ class InstallSnapshotTest {
         assertThat(n3.durableIndex()).isEqualTo(5);
         TermLog more = leaders.and(2);
         n3.step(append("n1", "n3", 2, 5, more, 6));
-        Ready next = n3.ready();
+        Ready next = n3.ready(true);
         assertThat(next.write()).isEqualTo(new Write(2, null, null, more.from(6)));
         assertThat(next.committed()).isEqualTo(more.from(6));
         assertThat(n3.termAt(5)).isEqualTo(2);
@@ -459,7 +459,7 @@ class InstallSnapshotTest {
         assertThat(n3.install(leaders.snapshot(4))).isTrue();
         assertThat(n3.configurationIndex()).isEqualTo(1);
         assertThat(n3.configuration()).isEqualTo(cluster.members());
-        assertThat(n3.ready().events())
+        assertThat(n3.ready(true).events())
                 .contains(new Event.ConfigurationChanged(2, 1, cluster.members()));
     }
 
@@ -469,7 +469,7 @@ class InstallSnapshotTest {
         TermLog log = cluster.log(1, 1, 2, 2);
         Raft n3 = follower(log);
         n3.step(append("n1", "n3", 2, 5, log, 3));
-        n3.ready();
+        n3.ready(true);
         assertThat(n3.install(log.snapshot(4))).isTrue();
         n3.snapshotTaken(log.snapshot(3), 0);
         assertThat(n3.snapshot()).isEqualTo(log.snapshot(4));
@@ -482,12 +482,12 @@ class InstallSnapshotTest {
         TermLog own = cluster.log(1);
         Raft n3 = follower(own);
         n3.step(append("n1", "n3", 2, 2, own.and(2, 2, 2, 2), 1));
-        assertThat(n3.ready().write()).isNotNull();
+        assertThat(n3.ready(true).write()).isNotNull();
         n3.step(install(leaders.snapshot(4), 3));
-        assertThat(n3.ready().write()).isNotNull();
+        assertThat(n3.ready(true).write()).isNotNull();
         assertThat(n3.install(leaders.snapshot(4))).isTrue();
         n3.step(append("n1", "n3", 3, 4, leaders.and(3, 3), 4));
-        assertThat(n3.ready().write()).isNotNull();
+        assertThat(n3.ready(true).write()).isNotNull();
         n3.persisted(2);
         assertThat(n3.durableIndex()).isEqualTo(4);
         n3.persisted(3);
@@ -503,24 +503,24 @@ class InstallSnapshotTest {
         Raft n3 = follower(cluster.log(1));
         InstallSnapshot m = install(cluster.log(1, 3, 3).snapshot(4), 3);
         n3.step(m);
-        assertThat(n3.ready().chunk()).isNull();
+        assertThat(n3.ready(true).chunk()).isNull();
         n3.persisted(1);
         n3.step(m);
-        assertThat(n3.ready().chunk()).isNotNull();
+        assertThat(n3.ready(true).chunk()).isNotNull();
         n3.step(m);
-        assertThat(n3.ready().chunk())
+        assertThat(n3.ready(true).chunk())
                 .as("the follower stores only one chunk at a time")
                 .isNull();
         n3.staged(-1);
         n3.step(m);
-        assertThat(n3.ready().chunk()).isNotNull();
+        assertThat(n3.ready(true).chunk()).isNotNull();
     }
 
     @Test
     void rejectsSnapshotFromStaleTerm() {
         Raft n3 = follower(cluster.log(1));
         n3.step(install(cluster.log(1, 1, 1).snapshot(4), 1));
-        Ready ready = n3.ready();
+        Ready ready = n3.ready(true);
         assertThat(ready.chunk()).isNull();
         assertThat(ready.messages())
                 .singleElement()

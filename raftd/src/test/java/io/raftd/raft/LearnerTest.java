@@ -44,11 +44,11 @@ class LearnerTest {
     @BeforeEach
     void lead() {
         n1.step(new TimeoutNow(N2, N1, 0));
-        n1.ready();
+        n1.ready(true);
         n1.persisted(1);
-        n1.ready();
+        n1.ready(true);
         n1.step(new VoteReply(N2, N1, 1, VoteReason.GRANTED));
-        n1.ready();
+        n1.ready(true);
         n1.persisted(2);
         assertThat(n1.roleName()).isEqualTo(RoleName.LEADER);
     }
@@ -70,11 +70,11 @@ class LearnerTest {
             n1.step(reply("n3", "n1", 1, 2));
             n1.advance(i * TestCluster.SETTINGS.electionTimeout() / 2, 0);
         }
-        n1.ready();
+        n1.ready(true);
         assertThat(n1.roleName()).isEqualTo(RoleName.LEADER);
         n1.step(reply("n3", "n1", 1, 2));
         n1.advance(TestCluster.SETTINGS.electionTimeout() * 3 / 2, 0);
-        n1.ready();
+        n1.ready(true);
         assertThat(n1.roleName()).isEqualTo(RoleName.FOLLOWER);
     }
 
@@ -83,11 +83,11 @@ class LearnerTest {
     void learnerReplyDoesNotConfirmRead() {
         n1.step(reply("n2", "n1", 1, 2));
         n1.readIndex(7);
-        n1.ready();
+        n1.ready(true);
         n1.step(new AppendReply(N3, N1, 1, 2, 1));
-        assertThat(n1.ready().reads()).isEmpty();
+        assertThat(n1.ready(true).reads()).isEmpty();
         n1.step(new AppendReply(N2, N1, 1, 2, 1));
-        assertThat(n1.ready().reads()).containsExactly(new ReadGrant(7, 2L));
+        assertThat(n1.ready(true).reads()).containsExactly(new ReadGrant(7, 2L));
     }
 
     @Case("S34")
@@ -98,6 +98,6 @@ class LearnerTest {
         assertThat(n1.canPropose()).isTrue();
         assertThat(n1.transferLeadership(null)).isEqualTo(TransferOutcome.STARTED);
         n1.step(reply("n2", "n1", 1, 2));
-        assertThat(n1.ready().messages()).contains(new TimeoutNow(N1, N2, 1));
+        assertThat(n1.ready(true).messages()).contains(new TimeoutNow(N1, N2, 1));
     }
 }

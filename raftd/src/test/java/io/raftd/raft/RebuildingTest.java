@@ -271,11 +271,11 @@ class RebuildingTest {
         Ready ready =
                 cluster.step(append("n1", "n3", 1, 0, cluster.at("n1").disk.log(), 5));
         assertThat(ready.write()).isNotNull();
-        assertThat(ready.write().rebuilt()).isFalse();
+        assertThat(ready.write().rebuilding()).isNotEqualTo(false);
         cluster.at("n3").disk.begin();
         Ready durable = cluster.turn("n3", cluster.at("n3").disk.end());
         assertThat(durable.write()).isNotNull();
-        assertThat(durable.write().rebuilt()).isTrue();
+        assertThat(durable.write().rebuilding()).isFalse();
     }
 
     @Test

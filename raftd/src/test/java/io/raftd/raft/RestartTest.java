@@ -135,9 +135,9 @@ class RestartTest {
                                 1, 0, 4, all.lastCrc(), 0, all.terms(), all.configurations(), 3)),
                 0);
         assertThat(raft.commit()).isEqualTo(3);
-        Fetch fetch = raft.ready().fetches().get(0);
+        Fetch fetch = raft.ready(true).fetches().get(0);
         raft.fetched(fetch, log.entries());
-        assertThat(raft.ready().committed()).isEqualTo(log.slice(1, 3));
+        assertThat(raft.ready(true).committed()).isEqualTo(log.slice(1, 3));
         assertThat(raft.leader()).isNull();
     }
 
@@ -171,7 +171,7 @@ class RestartTest {
                 0);
         assertThat(raft.commit()).isZero();
         raft.advance(raft.nextTick(), 0);
-        assertThat(raft.ready().messages()).isEmpty();
+        assertThat(raft.ready(true).messages()).isEmpty();
         assertThat(raft.roleName()).isEqualTo(Event.RoleName.FOLLOWER);
     }
 
@@ -216,7 +216,7 @@ class RestartTest {
                 0);
         assertThat(raft.commit()).isEqualTo(2);
         raft.step(append("n2", "n1", 1, 1, log.and(1), 6));
-        Ready ready = raft.ready();
+        Ready ready = raft.ready(true);
         assertThat(raft.commit()).isEqualTo(6);
         assertThat(ready.write()).isEqualTo(new Write(1, null, null, log.and(1).from(6)));
         assertThat(ready.fetches()).extracting(Fetch::from).containsExactly(3L);

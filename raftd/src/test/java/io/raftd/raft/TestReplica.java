@@ -98,7 +98,7 @@ final class TestReplica {
         up.advance(now, now / 1_000_000);
         up.diskSpace().report(disk.full);
         input.accept(up);
-        Ready ready = up.ready();
+        Ready ready = up.ready(true);
         disk.give(ready);
         disk.compact(up.firstIndex());
         applied.addAll(ready.committed());

@@ -55,7 +55,7 @@ final class TurnPrinter implements Message.Handler<String> {
                 : " term " + w.hardState().term() + " vote "
                         + name(w.hardState().vote());
         return "writes #" + w.id() + hardState + entries(w.entries())
-                + (w.rebuilding() == null ? "" : w.rebuilt() ? " rebuilt" : " rebuilding");
+                + (w.rebuilding() == null ? "" : w.rebuilding() ? " rebuilding" : " rebuilt");
     }
 
     private static String read(ReadGrant grant) {

@@ -19,6 +19,7 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.archive.ArchiveDirectory;
@@ -87,7 +88,7 @@ class StoredDirectoriesTest {
         StoredNode node = StoredNode.in(directory, id);
         DiskFiles files = DiskFiles.open(node.data(), took -> {});
         Opened opened =
-                DataDirectory.open(files, id, DataDirectory.Options.DEFAULT, UUID::randomUUID);
+                DataDirectories.open(files, id, DataDirectory.Options.DEFAULT, UUID::randomUUID);
         try (DataDirectory storage = opened.storage()) {
             StateMachine machine = opened.restore(new KeyValueStore());
             RecoveredState recovered = opened.recovered();

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
  */
 class AuditTrailTest {
     private final List<String> events = new ArrayList<>();
-    private final AuditTrail trail = new AuditTrail((type, fields) ->
-            events.add(type.word() + " " + fields.get("action") + " " + fields.get("count")));
+    private final AuditTrail trail = new AuditTrail(
+            (type, fields) -> events.add(
+                    type.word() + " " + fields.get("action") + " " + fields.get("count")),
+            true);
 
     @Test
     void recordsTheFirstEventAtOnceAndCountsRepetitions() {

@@ -123,9 +123,9 @@ class NodeTlsTest {
         return new NodeTls(
                 new NodeCertificate(forClients, forPeers, "n1", "n1.example", false),
                 new AccessPolicy(Map.of(), List.of()),
-                new NodeTls.Accepted(false, List.of(versions)),
+                new NodeTls.Accepted(false, false, List.of(versions)),
                 new PeerAdmission(Map.of(), List.of()),
-                new AuditTrail((type, fields) -> {}),
+                new AuditTrail((type, fields) -> {}, true),
                 tasks::add);
     }
 

@@ -338,6 +338,6 @@ class CoordinationRequestsTest {
                 new Credentials.Certified(certificate, Rights.of(role, "web/")),
                 null,
                 false,
-                new AuditTrail((type, fields) -> {}))));
+                new AuditTrail((type, fields) -> {}, true))));
     }
 }

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +11,6 @@ import io.raftd.acceptance.Case;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.command.MvccCommand;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.Input;
@@ -67,7 +67,7 @@ class LargeReadsTest {
 
     private long deleteAll() {
         var delete = new TransactionOp.Delete(KeyRange.prefix(new byte[] {'k'}), false);
-        return ((TransactionResult) store.apply(Transaction.of(delete))).revision();
+        return ((TransactionResult) store.apply(unconditional(delete))).revision();
     }
 
     private void deleteAndCompact() {
@@ -183,7 +183,7 @@ class LargeReadsTest {
         store.apply(new MvccCommand.Grant(8, 5000));
         for (int i = 0; i < 1100; i++) {
             byte[] key = (key(i) + "x".repeat(4000)).getBytes(UTF_8);
-            store.apply(Transaction.of(
+            store.apply(unconditional(
                     new TransactionOp.Put(key, new byte[0], TransactionOp.Expiry.LEASE, 7, false)));
         }
         LeaseList first = read("lease {read {id: 7 keys: true}}", ErrorCode.OK).getLeases();

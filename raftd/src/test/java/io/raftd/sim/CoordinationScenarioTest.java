@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 import static io.raftd.sim.SimTransactions.put;
@@ -53,7 +54,7 @@ class CoordinationScenarioTest {
 
     private void putExpiring(long ttlMs) {
         write(new Grant(LEASE, ttlMs));
-        write(Transaction.of(put("k", "v", Expiry.LEASE, LEASE)));
+        write(unconditional(put("k", "v", Expiry.LEASE, LEASE)));
     }
 
     private boolean exists(String key) {
@@ -145,9 +146,9 @@ class CoordinationScenarioTest {
     @Test
     void fullStateStillRenewsDeletesAndExpires() {
         putExpiring(10_000);
-        Transaction refresh = Transaction.of(put("ttl", "v", Expiry.TTL, 60_000));
+        Transaction refresh = unconditional(put("ttl", "v", Expiry.TTL, 60_000));
         write(refresh);
-        writeUntilFull(i -> propose(Transaction.of(put("fill" + i, "", Expiry.NEVER, 0))));
+        writeUntilFull(i -> propose(unconditional(put("fill" + i, "", Expiry.NEVER, 0))));
         assertThat(answered(propose(new Grant(0, 1000))).refusal())
                 .isEqualTo(Refusal.Reason.STATE_FULL);
         write(refresh);
@@ -188,7 +189,7 @@ class CoordinationScenarioTest {
     }
 
     private static Transaction smallPuts(String prefix, int count) {
-        return Transaction.of(IntStream.range(0, count)
+        return unconditional(IntStream.range(0, count)
                 .mapToObj(i -> put(prefix + i, "", Expiry.TTL, 60_000))
                 .toArray(TransactionOp[]::new));
     }

@@ -230,7 +230,7 @@ final class DurableState {
             log = entryTree.path(write.reset().index(), write.reset().term());
         }
         append(log, write.entries());
-        if (write.rebuilt() && rebuilding) {
+        if (endsRebuilding(write) && rebuilding) {
             rebuilt();
         }
     }
@@ -295,7 +295,7 @@ final class DurableState {
         }
         if (rebuilding && !saysRebuilding) {
             Violation.unless(
-                    inFlight.stream().anyMatch(Write::rebuilt),
+                    inFlight.stream().anyMatch(DurableState::endsRebuilding),
                     "%s has lost its log, but restarts without the rebuilding mark",
                     self);
             inFlight.forEach(this::apply);
@@ -375,5 +375,9 @@ final class DurableState {
             }
         }
         return false;
+    }
+
+    private static boolean endsRebuilding(Write write) {
+        return Boolean.FALSE.equals(write.rebuilding());
     }
 }

@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
@@ -77,9 +78,9 @@ final class HeavyClients {
         String batch = batch(next(turn));
         propose(
                 deleting
-                        ? Transaction.of(new TransactionOp.Delete(
+                        ? unconditional(new TransactionOp.Delete(
                                 KeyRange.prefix(PREFIX.getBytes(UTF_8)), false))
-                        : Transaction.of(IntStream.range(0, BATCH)
+                        : unconditional(IntStream.range(0, BATCH)
                                 .mapToObj(i -> SimTransactions.put(batch + i, "", Expiry.NEVER, 0))
                                 .toArray(TransactionOp[]::new)));
         world.events().after(random.exponential(world.plan().think()), () -> write(turn + 1));

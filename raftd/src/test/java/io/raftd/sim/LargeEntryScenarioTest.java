@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.sim.SimPlan.SECOND;
 import static io.raftd.sim.SimTransactions.put;
 import static java.util.Objects.requireNonNull;
@@ -13,7 +14,6 @@ import io.raftd.kv.command.MvccCommand.Grant;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.node.port.Input;
@@ -44,7 +44,7 @@ class LargeEntryScenarioTest {
     private void fill() {
         await(propose(new Grant(LEASE, 60_000)));
         for (int first = 0; first < KEYS; first += BATCH) {
-            await(propose(Transaction.of(IntStream.range(first, first + BATCH)
+            await(propose(unconditional(IntStream.range(first, first + BATCH)
                     .mapToObj(i -> put("k" + i, "", Expiry.LEASE, LEASE))
                     .toArray(TransactionOp[]::new))));
         }
@@ -63,7 +63,7 @@ class LargeEntryScenarioTest {
     void writesAndSnapshotsWaitForALargeDeletion() {
         fill();
         IntStream.range(0, 5).forEach(i -> cluster.put(cluster.leader(), "before" + i));
-        propose(Transaction.of(new TransactionOp.Delete(KeyRange.prefix(new byte[0]), false)));
+        propose(unconditional(new TransactionOp.Delete(KeyRange.prefix(new byte[0]), false)));
         await(cluster.put(cluster.leader(), "after"));
         assertThat(keys()).isOne();
         cluster.run(SECOND);

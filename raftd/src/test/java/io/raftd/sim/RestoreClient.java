@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.kv.TestCommands.restoreOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.history.Call;
@@ -96,7 +97,7 @@ final class RestoreClient {
             if (world.plan().coordination()) {
                 CoordinationWorkload.KEYS.forEach(key -> parts.add(Call.restore(key, null)));
             }
-            Begin begin = totals.begin(id);
+            Begin begin = restoreOf(totals, id);
             steps.add(begin);
             steps.addAll(batches);
             steps.add(new Commit(id));

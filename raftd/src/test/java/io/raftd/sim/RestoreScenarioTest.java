@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.ROUND_TRIP;
 import static io.raftd.sim.SimPlan.SECOND;
@@ -56,7 +57,7 @@ class RestoreScenarioTest {
     private static RestoreStep.Begin begin() {
         RestoreTotals totals = new RestoreTotals();
         PAIRS.forEach(pair -> totals.add(pair.key(), pair.value()));
-        return totals.begin(ID);
+        return restoreOf(totals, ID);
     }
 
     private static Batch batch(int number) {

@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -19,7 +20,6 @@ import io.raftd.kv.command.MvccCommand.Renew;
 import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.Input;
@@ -156,7 +156,7 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         private void enqueue() {
             propose(
                     new SessionStamp(session, 2, 1, 0),
-                    Transaction.of(SimTransactions.put(key(), "", Expiry.LEASE, lease)),
+                    unconditional(SimTransactions.put(key(), "", Expiry.LEASE, lease)),
                     result -> {
                         if (result.cached() instanceof Executed executed) {
                             token = executed.revision();

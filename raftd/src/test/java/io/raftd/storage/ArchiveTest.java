@@ -41,7 +41,7 @@ class ArchiveTest {
     private Archive archive;
 
     private DataDirectory.Opened open(Retention retention) throws IOException {
-        return DataDirectory.open(
+        return DataDirectories.open(
                 DiskFiles.open(data, nanos -> {}),
                 "n1",
                 new DataDirectory.Options(64 << 10, retention),

@@ -57,8 +57,8 @@ class CrashTest {
         DataDirectory storage() {
             DataDirectory directory = open;
             if (directory == null) {
-                Opened opened =
-                        DataDirectory.open(files, "n1", SMALL, TestRecords.ids(files.operations()));
+                Opened opened = DataDirectories.open(
+                        files, "n1", SMALL, TestRecords.ids(files.operations()));
                 notes.addAll(opened.notes());
                 directory = opened.storage();
                 open = directory;
@@ -144,13 +144,13 @@ class CrashTest {
     }
 
     private static void check(CrashableFiles image, Scenario scenario, String when) {
-        Opened opened = DataDirectory.open(image, "n1", SMALL, TestRecords.ids(7));
+        Opened opened = DataDirectories.open(image, "n1", SMALL, TestRecords.ids(7));
         DataDirectory storage = opened.storage();
         if (opened.recovered().cluster() == null) {
             assertThat(scenario.formed)
                     .as("%s: the cluster id may be missing only if the cluster never formed", when)
                     .isFalse();
-            assertThat(DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(6))
+            assertThat(DataDirectories.open(image.powerLost(), "n1", SMALL, TestRecords.ids(6))
                             .recovered())
                     .as(when)
                     .isEqualTo(opened.recovered());
@@ -181,7 +181,7 @@ class CrashTest {
                             when, tail, agreed)
                     .isTrue();
         }
-        Opened again = DataDirectory.open(image.powerLost(), "n1", SMALL, TestRecords.ids(7));
+        Opened again = DataDirectories.open(image.powerLost(), "n1", SMALL, TestRecords.ids(7));
         assertThat(again.recovered())
                 .as("%s: recovered state after a further power loss", when)
                 .isEqualTo(opened.recovered());
@@ -198,7 +198,7 @@ class CrashTest {
         List<Entry> more = entries(last(found), term, 2, 50);
         storage.persist(TestRecords.write(new HardState(term, null), more));
         CrashableFiles later = image.powerLost();
-        List<Entry> all = DataDirectory.open(later, "n1", SMALL, TestRecords.ids(8))
+        List<Entry> all = DataDirectories.open(later, "n1", SMALL, TestRecords.ids(8))
                 .storage()
                 .read(last(found).index(), Integer.MAX_VALUE);
         assertThat(all).as(when).hasSize(3).startsWith(last(found)).endsWith(last(more));
@@ -253,7 +253,7 @@ class CrashTest {
     private static void recoverTwice(Scenario scenario, CrashableFiles image, int n, int at) {
         image.crashAt(at);
         try {
-            DataDirectory.open(image, "n1", SMALL, TestRecords.ids(n));
+            DataDirectories.open(image, "n1", SMALL, TestRecords.ids(n));
         } catch (Crash crash) {
             String when = "change " + n + ", then change " + at + " of the recovery";
             check(image.killed(), scenario, when + ", killed");

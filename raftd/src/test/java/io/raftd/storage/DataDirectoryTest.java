@@ -51,7 +51,7 @@ class DataDirectoryTest {
         assertThat(first.recovered().self().node()).isEqualTo("n1");
         assertThat(open(files.powerLost()).recovered().self())
                 .isEqualTo(first.recovered().self());
-        Opened other = DataDirectory.open(
+        Opened other = DataDirectories.open(
                 new CrashableFiles(), "n1", Options.DEFAULT, TestRecords.ids(99));
         assertThat(other.recovered().self().disk())
                 .isNotEqualTo(first.recovered().self().disk());
@@ -61,7 +61,7 @@ class DataDirectoryTest {
     void rejectsDirectoryOfAnotherNode() {
         StorageFailure failure = catchThrowableOfType(
                 StorageFailure.class,
-                () -> DataDirectory.open(d.files, "n2", TestDirectory.SMALL, TestRecords.ids(1)));
+                () -> DataDirectories.open(d.files, "n2", TestDirectory.SMALL, TestRecords.ids(1)));
         assertThat(failure.kind()).isEqualTo(Kind.FOREIGN);
         assertThat(failure)
                 .hasMessageStartingWith("identity: offset 0: belongs to node n1, not n2;"

@@ -294,7 +294,7 @@ class DiskFilesTest {
         assertThat(DirectoryLayout.foreign(temp)).isEmpty();
         try (DiskFiles files = open(temp)) {
             Opened opened =
-                    DataDirectory.open(files, "n1", TestDirectory.SMALL, TestRecords.ids(1));
+                    DataDirectories.open(files, "n1", TestDirectory.SMALL, TestRecords.ids(1));
             opened.storage().form(CLUSTER, GENESIS);
         }
         assertThat(temp.resolve("log/lost+found")).exists();
@@ -382,7 +382,7 @@ class DiskFilesTest {
     @Test
     void interruptFailsStoragePermanently() throws IOException {
         DiskFiles files = open(temp);
-        DataDirectory storage = DataDirectory.open(
+        DataDirectory storage = DataDirectories.open(
                         files, "n1", TestDirectory.SMALL, TestRecords.ids(1))
                 .storage();
         storage.form(CLUSTER, GENESIS);
@@ -460,7 +460,7 @@ class DiskFilesTest {
     }
 
     private Opened directory() throws IOException {
-        return DataDirectory.open(
+        return DataDirectories.open(
                 open(temp), "n1", TestDirectory.SMALL, TestRecords.ids(fsyncs.size()));
     }
 

@@ -51,7 +51,7 @@ class FullDiskTest {
         int formed = 0;
         for (long free = 0; free < 3 << 20; free += 100_000) {
             CrashableFiles files = new CrashableFiles();
-            DataDirectory storage = DataDirectory.open(
+            DataDirectory storage = DataDirectories.open(
                             files,
                             "n1",
                             new DataDirectory.Options(64 << 20, Retention.NONE),

@@ -59,7 +59,7 @@ class LostFilesTest {
     }
 
     private Opened open() throws IOException {
-        return DataDirectory.open(
+        return DataDirectories.open(
                 DiskFiles.open(root, ns -> {}), "n1", TestDirectory.SMALL, UUID::randomUUID);
     }
 

@@ -96,7 +96,7 @@ class SnapshotCrashTest {
         DataDirectory storage() {
             DataDirectory directory = open;
             if (directory == null) {
-                Opened opened = DataDirectory.open(
+                Opened opened = DataDirectories.open(
                         files, "n1", options, TestRecords.ids(files.operations()));
                 notes.addAll(opened.notes());
                 directory = opened.storage();

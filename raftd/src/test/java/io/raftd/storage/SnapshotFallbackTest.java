@@ -33,7 +33,7 @@ class SnapshotFallbackTest {
     private final CrashableFiles files = new CrashableFiles();
 
     private static DataDirectory.Opened open(CrashableFiles disk) {
-        return DataDirectory.open(disk, "n1", OPTIONS, TestRecords.ids(1));
+        return DataDirectories.open(disk, "n1", OPTIONS, TestRecords.ids(1));
     }
 
     /** Leaves snapshots at 31, in the archive, and at 61. The newest is damaged. */

@@ -53,7 +53,7 @@ class SnapshotFormatTest {
 
     private static DamagedSnapshotException damage(byte[] bytes) {
         return catchThrowableOfType(
-                DamagedSnapshotException.class, () -> SnapshotReader.verify(in(bytes)));
+                DamagedSnapshotException.class, () -> new SnapshotReader(in(bytes)).end());
     }
 
     private static String hex(byte[] bytes, int from, int to) {
@@ -114,7 +114,7 @@ class SnapshotFormatTest {
         assertThat(snapshot)
                 .isEqualTo(
                         new Snapshot(point, bytes.length, hex(sha(bytes, 0, bytes.length), 0, 32)));
-        assertThat(SnapshotReader.verify(in(bytes))).isEqualTo(snapshot);
+        assertThat(new SnapshotReader(in(bytes)).end()).isEqualTo(snapshot);
         SnapshotReader reader = new SnapshotReader(in(bytes));
         assertThat(reader.header()).isEqualTo(new SnapshotHeader(OTHER, point));
         assertThat(reader.header().file()).isEqualTo("snapshots/00000000000000000258-772.snap");
@@ -155,7 +155,7 @@ class SnapshotFormatTest {
                     .isEqualTo(blob);
             assertThat(reader.end()).isEqualTo(taken.snapshot());
             assertThat(reader.stateBytes()).isEqualTo(size + 4);
-            assertThat(SnapshotReader.verify(in(taken.bytes()))).isEqualTo(taken.snapshot());
+            assertThat(new SnapshotReader(in(taken.bytes())).end()).isEqualTo(taken.snapshot());
         }
     }
 
@@ -212,7 +212,7 @@ class SnapshotFormatTest {
         byte[] padding = SectorPadding.append(sha, length);
         byte[] padded = Arrays.copyOf(SMALL.bytes(), length + padding.length);
         System.arraycopy(padding, 0, padded, length, padding.length);
-        assertThat(SnapshotReader.verify(new ByteArrayInputStream(padded)).digest())
+        assertThat(new SnapshotReader(new ByteArrayInputStream(padded)).end().digest())
                 .isEqualTo(sha.hex());
         assertThat(damage(Arrays.copyOf(padded, padded.length + 1))).hasMessageContaining("extra");
         padded[padded.length - 1] ^= 1;
@@ -294,7 +294,7 @@ class SnapshotFormatTest {
                 .isInstanceOf(DamagedSnapshotException.class)
                 .hasMessageContaining("the state cannot be read")
                 .hasCauseInstanceOf(EOFException.class);
-        assertThat(SnapshotReader.verify(in(less.bytes()))).isEqualTo(less.snapshot());
+        assertThat(new SnapshotReader(in(less.bytes())).end()).isEqualTo(less.snapshot());
     }
 
     @Test

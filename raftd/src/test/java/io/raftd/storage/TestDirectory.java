@@ -41,7 +41,7 @@ final class TestDirectory {
     }
 
     static Opened open(CrashableFiles files) {
-        return DataDirectory.open(files, "n1", SMALL, TestRecords.ids(files.operations()));
+        return DataDirectories.open(files, "n1", SMALL, TestRecords.ids(files.operations()));
     }
 
     /** Tries to open the directory and returns the resulting failure. */

@@ -77,10 +77,12 @@ class PeerTlsTest {
                         claims.hosts().get(0),
                         false),
                 new AccessPolicy(Map.of(), List.of()),
-                new NodeTls.Accepted(false, List.of("TLSv1.3")),
+                new NodeTls.Accepted(false, false, List.of("TLSv1.3")),
                 new PeerAdmission(Map.of(), List.of()),
-                new AuditTrail((type, fields) ->
-                        audited.add(fields.get("who") + ": " + fields.get("action"))),
+                new AuditTrail(
+                        (type, fields) ->
+                                audited.add(fields.get("who") + ": " + fields.get("action")),
+                        true),
                 handshakes);
     }
 

@@ -1,5 +1,8 @@
 package io.raftd.watch;
 
+import static io.raftd.kv.TestCommands.importOf;
+import static io.raftd.kv.TestCommands.restoreOf;
+import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.kv.TestLog.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +17,6 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.history.History;
 import io.raftd.kv.history.HistorySpace;
@@ -127,7 +129,7 @@ class GapProofTest {
                     changes.add(store.put(1, key));
                     exists = true;
                 } else if (rest % 3 == 1 && exists) {
-                    store.apply(Transaction.of(new TransactionOp.Delete(range, false)));
+                    store.apply(unconditional(new TransactionOp.Delete(range, false)));
                     changes.add(first + step);
                     exists = false;
                 } else {
@@ -221,7 +223,7 @@ class GapProofTest {
         var pair = new RestoreStep.Pair(bytes("k"), bytes("v"), new RestoreStep.Origin(5, 5, 1, 0));
         RestoreTotals totals = new RestoreTotals();
         totals.add(pair);
-        replace(totals.beginImport(ID, 100), pair);
+        replace(importOf(totals, ID, 100), pair);
         assertRefusedAlsoAfterASnapshot(100);
         assertThat(watch(101)).isEmpty();
     }
@@ -232,7 +234,7 @@ class GapProofTest {
         var pair = new RestoreStep.Pair(bytes("k"), bytes("v"));
         RestoreTotals totals = new RestoreTotals();
         totals.add(pair);
-        replace(totals.begin(ID), pair);
+        replace(restoreOf(totals, ID), pair);
         assertRefusedAlsoAfterASnapshot(restoredAt);
         assertThat(watch(restoredAt + 1)).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.raftd.watch;
 
+import static io.raftd.kv.TestCommands.unconditional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +8,6 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.MvccCommand;
-import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.memory.MemoryPlan;
@@ -103,7 +103,7 @@ class WatchesTest {
 
     private long deleteAll(String prefix) {
         var delete = new TransactionOp.Delete(KeyRange.prefix(prefix.getBytes(UTF_8)), false);
-        return ((TransactionResult) store.apply(Transaction.of(delete))).revision();
+        return ((TransactionResult) store.apply(unconditional(delete))).revision();
     }
 
     private void compactAll() {

@@ -22,9 +22,6 @@ public interface RpcCall {
     @Nullable
     String metadata(String name);
 
-    /** Returns the time from the call's start to its deadline, or 0 if it has no deadline. */
-    long timeoutMillis();
-
     /** Returns true until the call is closed or cancelled. */
     boolean isOpen();
 

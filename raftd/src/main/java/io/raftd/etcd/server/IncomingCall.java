@@ -383,11 +383,6 @@ abstract class IncomingCall implements RpcCall {
     }
 
     @Override
-    public final long timeoutMillis() {
-        return timeoutMillis;
-    }
-
-    @Override
     public final boolean isOpen() {
         return open;
     }

@@ -4,8 +4,6 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.Cell;
 
-import java.util.UUID;
-
 /**
  * Computes the item count, size and digest that a client announces when it starts a restore. A
  * restore uploads a new set of items (keys and values) to the store, which checks the upload
@@ -74,15 +72,5 @@ public final class RestoreTotals {
      */
     public long bytes() {
         return bytes;
-    }
-
-    /** Returns the command that starts a restore of the added items. */
-    public RestoreStep.Begin begin(UUID id) {
-        return new RestoreStep.Begin(id, items, bytes, digest);
-    }
-
-    /** Returns the command that starts an import from a store at this revision. */
-    public RestoreStep.Begin beginImport(UUID id, long revision) {
-        return new RestoreStep.Begin(id, items, bytes, digest, revision);
     }
 }

@@ -19,10 +19,6 @@ public record Item(
         this(key, value, createRevision, modRevision, version, 0);
     }
 
-    public Item withValue(byte[] other) {
-        return new Item(key, other, createRevision, modRevision, version, lease);
-    }
-
     /**
      * Returns how many bytes this item takes up in a page of scan results: the key, the value, and
      * {@value #OVERHEAD} bytes for the metadata.

@@ -24,11 +24,6 @@ public record Transaction(
      */
     public static final int MAX_OPERATIONS = 128;
 
-    /** Returns a transaction without conditions. */
-    public static Transaction of(TransactionOp... operations) {
-        return new Transaction(List.of(), List.of(operations), List.of());
-    }
-
     @Override
     public <R> R accept(Handler<R> handler) {
         return handler.transaction(this);

@@ -175,8 +175,4 @@ public final class KeyCursor {
     public long version() {
         return requireNonNull(cell).version();
     }
-
-    public long lease() {
-        return requireNonNull(cell).lease();
-    }
 }

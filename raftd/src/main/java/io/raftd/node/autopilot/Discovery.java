@@ -120,8 +120,4 @@ public final class Discovery {
                 .map(Referral::status)
                 .orElse(null);
     }
-
-    Member self() {
-        return self;
-    }
 }

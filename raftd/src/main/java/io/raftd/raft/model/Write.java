@@ -30,9 +30,4 @@ public record Write(
             long id, @Nullable HardState hardState, @Nullable Snapshot reset, List<Entry> entries) {
         this(id, hardState, reset, entries, null);
     }
-
-    /** Returns whether this write records that a lost log has been rebuilt. */
-    public boolean rebuilt() {
-        return Boolean.FALSE.equals(rebuilding);
-    }
 }

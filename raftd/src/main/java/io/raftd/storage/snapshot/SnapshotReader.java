@@ -58,11 +58,6 @@ public final class SnapshotReader {
         this.header = readHeader();
     }
 
-    /** Verifies a whole snapshot and returns its metadata. */
-    public static Snapshot verify(InputStream in) throws IOException {
-        return new SnapshotReader(in).end();
-    }
-
     private final class State extends InputStream {
         @Override
         public int read() throws IOException {

@@ -60,15 +60,9 @@ public final class SnapshotScan {
     /** A verified snapshot, and its state if that was asked for. */
     public record Loaded(Snapshot snapshot, @Nullable StateMachine state) {}
 
-    /** Verifies and returns the newest snapshot, or returns null if there is none. */
-    @Nullable
-    public Snapshot newest() {
-        Loaded newest = newest(null);
-        return newest == null ? null : newest.snapshot;
-    }
-
     /**
-     * Like {@link #newest()}. If there is a {@code reader}, it loads the state in the same pass.
+     * Verifies and returns the newest snapshot, or returns null if there is none. If there is a
+     * {@code reader}, it loads the state in the same pass.
      */
     @Nullable
     public Loaded newest(@Nullable StateMachine reader) {
