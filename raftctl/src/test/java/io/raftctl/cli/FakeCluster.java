@@ -42,8 +42,7 @@ public final class FakeCluster implements Closeable {
 
     public FakeCluster() {
         List.of("n1", "n2", "n3").forEach(id -> start(id, 1, 0));
-        members =
-                new FakeMembers(nodes.stream().map(FakeNode::info).toList(), m -> lag(m.getDisk()));
+        members = new FakeMembers(nodes.stream().map(FakeNode::info).toList(), this::lag);
         on(
                 Request.OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder().setStatus(node.status())));
@@ -102,7 +101,7 @@ public final class FakeCluster implements Closeable {
             return Answer.failed(ErrorCode.NOT_LEADER, leader + " leads");
         }
         changes.add(request.getChangeMembers());
-        return members.change(request.getChangeMembers());
+        return members.change(node.info(), request.getChangeMembers());
     }
 
     public FakeNode node(int number) {

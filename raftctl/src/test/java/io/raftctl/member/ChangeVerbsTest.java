@@ -63,7 +63,7 @@ class ChangeVerbsTest {
     @Test
     void refusesToPromoteLaggingLearner() {
         cluster.lag(learner(), 5000);
-        refused(member("promote", "n4"), 6, "n4 is 5000 entries behind the leader");
+        refused(member("promote", "n4"), 6, "n4 has not caught up");
         assertThat(cluster.members(false)).containsExactly("n4");
     }
 
@@ -159,7 +159,7 @@ class ChangeVerbsTest {
         refused(
                 member("remove", "n3", "-y", "--if-config", "7"),
                 6,
-                "the configuration is that of index 1, not 7");
+                "the current configuration has index 1, not 7");
         assertThat(cluster.members(true)).hasSize(3);
         assertThat(member("remove", "n3", "-y", "--if-config", "1").exit()).isZero();
     }

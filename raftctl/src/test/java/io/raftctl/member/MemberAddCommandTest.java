@@ -369,7 +369,7 @@ class MemberAddCommandTest {
 
     @Test
     void ifConfigAppliesOnlyToFirstChange() {
-        refused(add("--if-config", "2", "--dry-run"), 6, "that of index 1, not 2");
+        refused(add("--if-config", "2", "--dry-run"), 6, "has index 1, not 2");
         assertThat(add("--if-config", "2").exit()).isEqualTo(6);
         assertThat(add("--if-config", "1", "--force").exit()).isZero();
         assertThat(cluster.changes().get(1).getIfConfig()).isEqualTo(1);
@@ -415,7 +415,7 @@ class MemberAddCommandTest {
         cluster.cli().run("member", "remove", "n4", "--yes");
         Result result = add();
         assertThat(result.exit()).isEqualTo(6);
-        assertThat(result.err()).contains("n4 was removed", "delete its directory");
+        assertThat(result.err()).contains("n4/6469736b was removed", "empty its data directory");
         FakeNode fresh = cluster.wipe(n4);
         assertThat(cluster.cli().run(words(fresh.address())).exit()).isZero();
     }
@@ -498,7 +498,9 @@ class MemberAddCommandTest {
         Result result = cluster.cli().run("member", "add", "n3", wiped.address());
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err())
-                .contains("n3 is to replace the voter", "raftctl member replace n3 n3");
+                .contains(
+                        "n3/6e657720 is waiting to replace the voter",
+                        "raftctl member replace n3 n3");
     }
 
     @ParameterizedTest

@@ -227,6 +227,6 @@ class MemberReplaceCommandTest {
         refused(
                 cluster.cli().run("member", "replace", "n3", "n4", n4.address()),
                 6,
-                "n4 was removed");
+                "n4/6469736b was removed");
     }
 }

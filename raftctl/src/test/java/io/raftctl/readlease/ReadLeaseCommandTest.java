@@ -210,7 +210,7 @@ class ReadLeaseCommandTest {
 
     @Test
     void ifConfigMustMatchCurrentConfiguration() {
-        refused(lease("on", "--if-config", "7"), 6, "the configuration is that of index 1, not 7");
+        refused(lease("on", "--if-config", "7"), 6, "the current configuration has index 1, not 7");
         assertThat(lease("on", "--if-config", "1").exit()).isZero();
     }
 

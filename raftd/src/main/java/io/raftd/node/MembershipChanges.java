@@ -90,7 +90,7 @@ final class MembershipChanges {
                         .done(new MembershipOutcome(
                                 true, raft.configurationIndex(), c, now, now, List.of()));
             } else if (ifConfig != null && ifConfig != raft.configurationIndex()) {
-                request.reply().refused(changedSince(ifConfig));
+                request.reply().refused(changedSince(ifConfig, raft.configurationIndex()));
             } else if (plan instanceof Refused r) {
                 request.reply()
                         .refused(
@@ -103,11 +103,11 @@ final class MembershipChanges {
         }
     }
 
-    private Refusal changedSince(long ifConfig) {
+    static Refusal changedSince(long ifConfig, long index) {
         return new Refusal(
                 Reason.UNSAFE,
-                "the current configuration has index " + raft.configurationIndex() + ", not "
-                        + ifConfig + "; next: raftctl member list");
+                "the current configuration has index " + index + ", not " + ifConfig
+                        + "; next: raftctl member list");
     }
 
     private void execute(Input.ChangeMembers request, Next plan) {

@@ -68,7 +68,7 @@ public final class MembershipRequests {
                 : ClientResponse.failed(ErrorCode.REFUSED, refusal);
     }
 
-    private static MembershipChange change(ChangeMembers wire) {
+    static MembershipChange change(ChangeMembers wire) {
         return switch (wire.getChangeCase()) {
             case ADD_LEARNER -> {
                 MemberInfo info = wire.getAddLearner().getMember();
@@ -126,7 +126,7 @@ public final class MembershipRequests {
         return text;
     }
 
-    private static ClientResponse answer(MembershipOutcome outcome) {
+    static ClientResponse answer(MembershipOutcome outcome) {
         MembersChanged.Builder changed = MembersChanged.newBuilder()
                 .setUnchanged(outcome.unchanged())
                 .setConfigIndex(outcome.index())
