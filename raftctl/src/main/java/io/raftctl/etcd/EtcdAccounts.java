@@ -14,7 +14,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyPermission;
-import io.raftd.protocol.wire.KeyPermission.Type;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.text.Phrases;
 
@@ -119,9 +118,9 @@ final class EtcdAccounts {
     /** Splits a permission into reading and writing, and spells its range as raftd does. */
     private static List<KeyPermission> rights(KeyPermission permission) {
         KeySpan keys = Txns.span(Txns.range(permission.getKeys()));
-        return Stream.of(Type.READ, Type.WRITE)
-                .filter(type ->
-                        permission.getType() == type || permission.getType() == Type.READWRITE)
+        return Stream.of(KeyPermission.Type.READ, KeyPermission.Type.WRITE)
+                .filter(type -> permission.getType() == type
+                        || permission.getType() == KeyPermission.Type.READWRITE)
                 .map(type ->
                         KeyPermission.newBuilder().setType(type).setKeys(keys).build())
                 .toList();

@@ -85,7 +85,7 @@ final class OnlineRestore {
         return new RestoreDocument(
                 file,
                 source,
-                SkippedAccounts.of(source.contents(), probe.client()),
+                SkippedAccounts.of(source.contents(), probe.client(), globals),
                 cluster.toString(),
                 now.getKeys(),
                 now.getRevision(),

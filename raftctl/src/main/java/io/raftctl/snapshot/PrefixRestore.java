@@ -70,7 +70,7 @@ final class PrefixRestore {
         this.source = source;
         this.prefix = prefix;
         this.range = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
-        this.accounts = SkippedAccounts.of(source.contents(), client);
+        this.accounts = SkippedAccounts.of(source.contents(), client, globals);
     }
 
     void run(boolean dryRun) {
