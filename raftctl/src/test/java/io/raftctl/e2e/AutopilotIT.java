@@ -104,6 +104,7 @@ class AutopilotIT {
     @Test
     void startFromAnOlderSnapshotLeavesTheClusterHealthy() throws IOException {
         cluster.found(1);
+        awaitWhole();
         cluster.succeed("snapshot", "take");
         cluster.get("n1").kill();
         try (Stream<Path> snapshots = Files.list(cluster.get("n1").data().resolve("snapshots"))) {

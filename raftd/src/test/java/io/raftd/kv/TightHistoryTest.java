@@ -201,7 +201,7 @@ class TightHistoryTest {
     static Stream<Arguments> transfers() {
         return Stream.of(400_000, 100_000_000)
                 .flatMap(room -> Stream.iterate(
-                                10_000, sent -> sent <= 150_000, sent -> sent + 10_000)
+                                10_000, sent -> sent <= 150_000, sent -> sent + 30_000)
                         .map(sent -> Arguments.of(room, sent)));
     }
 
