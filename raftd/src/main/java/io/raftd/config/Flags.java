@@ -113,7 +113,7 @@ public final class Flags {
                                 + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build())
                 .addOption(OptionSpec.builder(DETACH)
-                        .hidden(verb != Verb.RUN)
+                        .hidden(verb == Verb.START || verb == Verb.STOP)
                         .arity("0")
                         .type(boolean.class)
                         .description("Like `raftd start`, but fail if the node already runs.")
