@@ -125,9 +125,15 @@ record LoadReport(
                 .put("maxUs", measured.latencyUs().getMaxValue());
     }
 
-    /** Fails if a read returned a wrong value or a written key could not be read back. */
+    /** Fails if the verification has failed, or every request. */
     void check() {
         check(verification);
+        if (measured.ops() == 0 && measured.cause() != null) {
+            throw new Failure(
+                            measured.cause(),
+                            "no request succeeded: " + measured.cause().cause())
+                    .withNext(Step.run("doctor"));
+        }
     }
 
     /** Fails if a read returned a wrong value or a written key could not be read back. */

@@ -129,6 +129,15 @@ class BenchCommandTest {
     }
 
     @Test
+    void failsIfNoRequestSucceeds() {
+        cluster.on(OpCase.PUT, (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "no"));
+        Result result = bench("put", "--keys", "1");
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.out()).startsWith("put: 0 writes");
+        assertThat(result.err()).contains("no request succeeded");
+    }
+
+    @Test
     void withoutServiceNothingIsMeasured() {
         cluster.expectTimeouts();
         cluster.on(
