@@ -149,7 +149,7 @@ class HistoryPolicyTest {
     void atLevelFourTheWindowDoesNotDependOnTheHeap() throws IOException {
         level = 4;
         write(MINUTE, 10);
-        assertThat(neededLevel).isEqualTo(2);
+        assertThat(chores).isZero();
         write(15 * MINUTE, 10_000);
         assertThat(neededLevel).isEqualTo(4);
         assertThat(reachMs()).isBetween(10 * MINUTE - 1000, 11 * MINUTE);
@@ -183,6 +183,16 @@ class HistoryPolicyTest {
         upkeep();
         write(3000, 1_100_000);
         assertThat(reachMs()).isEqualTo(3000);
+        assertThat(isShort()).isFalse();
+    }
+
+    @Test
+    void firstLargeChangeStaysIfLevelFourIsAllowed() {
+        upkeep();
+        level = 4;
+        upkeep();
+        write(1000, 1_100_000);
+        assertThat(totals().historyBytes()).isGreaterThan(1_100_000);
         assertThat(isShort()).isFalse();
     }
 

@@ -40,17 +40,17 @@ public record HistoryPolicy(long windowMs) {
         if (level >= Snapshot.SEPARATE_HISTORY_LEVEL && outgrown) {
             return new MvccCommand.TrimHistory(history.oldest());
         }
-        long most = maxStateBytes / 8 + Math.max(0, maxStateBytes - stateBytes) / 2;
-        // The headroom takes the writes that arrive before a higher limit is applied.
-        long wanted = Math.min(most, ledger.bytesFrom(recent) + least * 2 / 3);
-        // The limit moves in steps, and falls one step later than it rises, so it does not flap.
-        long step = Math.max(1, least / 4);
-        long low = roundDown(wanted, least, step);
-        long high = roundDown(wanted + step, least, step);
-        long highest = level < MvccCommand.LARGE_HISTORY_LEVEL
+        // With a trim at hand, a lower limit would only drop a large change before that trim.
+        long limit = level >= Snapshot.SEPARATE_HISTORY_LEVEL
                 ? MvccCommand.SMALL_HISTORY_BYTES
-                : Long.MAX_VALUE;
-        long limit = Math.min(highest, Math.max(low, Math.min(ledger.limit(), high)));
+                : steppedLimit(
+                        ledger,
+                        recent,
+                        least,
+                        maxStateBytes / 8 + Math.max(0, maxStateBytes - stateBytes) / 2);
+        if (level < MvccCommand.LARGE_HISTORY_LEVEL) {
+            limit = Math.min(limit, MvccCommand.SMALL_HISTORY_BYTES);
+        }
         long disk = history.log.writer.allowance();
         if (limit > disk) {
             limit = ledger.limit() <= disk && ledger.limit() >= disk / 2
@@ -58,6 +58,19 @@ public record HistoryPolicy(long windowMs) {
                     : disk / 4 * 3;
         }
         return limit == ledger.limit() ? null : new MvccCommand.LimitHistory(limit);
+    }
+
+    /**
+     * Returns a limit that holds the changes from revision {@code recent} on, within the bounds.
+     */
+    private static long steppedLimit(Ledger ledger, long recent, long least, long most) {
+        // The headroom takes the writes that arrive before a higher limit is applied.
+        long wanted = Math.min(most, ledger.bytesFrom(recent) + least * 2 / 3);
+        // The limit moves in steps, and falls one step later than it rises, so it does not flap.
+        long step = Math.max(1, least / 4);
+        long low = roundDown(wanted, least, step);
+        long high = roundDown(wanted + step, least, step);
+        return Math.max(low, Math.min(ledger.limit(), high));
     }
 
     /** Rounds down to {@code least} plus a whole number of steps. */
