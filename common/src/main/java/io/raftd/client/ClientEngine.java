@@ -54,6 +54,12 @@ final class ClientEngine implements Closeable {
     private long now;
 
     /**
+     * The time that this client has computed for handshakes, in ns. It does not count against a
+     * node, because a JVM's first TLS handshake can take seconds on a busy machine.
+     */
+    long handshakeTime;
+
+    /**
      * Creates an engine.
      *
      * @param only the id of the required cluster, or null to use the cluster found at the endpoints

@@ -38,6 +38,7 @@ final class NodeConnection {
     private final AddressRace race;
     private final long dialTimeout;
     private final long createdAt;
+    private final long earlierHandshakeTime;
 
     /** Null until a node has answered the HELLO. */
     private @Nullable ByteStream stream;
@@ -56,7 +57,9 @@ final class NodeConnection {
         dialTimeout = engine.dialTimeout;
         createdAt = engine.nanoTime();
         this.engine = engine;
+        earlierHandshakeTime = engine.handshakeTime;
         race = new AddressRace(engine, engine.routes().peer(endpoint), this);
+        engine.handshakeTime += engine.nanoTime() - createdAt;
     }
 
     /** Returns the node's first WELCOME, or null if it has not arrived yet. */
@@ -114,7 +117,9 @@ final class NodeConnection {
     }
 
     private void greet() throws IOException {
+        long start = engine.nanoTime();
         Greeting answered = closed ? null : race.advance();
+        engine.handshakeTime += engine.nanoTime() - start;
         if (answered != null) {
             in = answered.received();
             stream = answered.stream;
@@ -196,12 +201,16 @@ final class NodeConnection {
 
     /** Returns the time of the handshake's next timer, or Long.MAX_VALUE if it is complete. */
     long wakeAt() {
-        return welcome == null ? Math.min(createdAt + dialTimeout, race.wakeAt()) : Long.MAX_VALUE;
+        return welcome == null ? Math.min(dialDeadline(), race.wakeAt()) : Long.MAX_VALUE;
+    }
+
+    private long dialDeadline() {
+        return createdAt + dialTimeout + engine.handshakeTime - earlierHandshakeTime;
     }
 
     /** Fails the connection if the WELCOME is overdue. */
     void checkDialTimeout(long now) {
-        if (welcome != null || now < createdAt + dialTimeout) {
+        if (welcome != null || now < dialDeadline()) {
             return;
         }
         IOException known = race.failure();

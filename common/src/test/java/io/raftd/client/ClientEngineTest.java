@@ -40,7 +40,7 @@ class ClientEngineTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final ScriptedNode node;
-    private final ClientOptions options;
+    private ClientOptions options;
     private final ClusterClient client;
     private final List<Exchange> held = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -202,6 +202,25 @@ class ClientEngineTest {
 
         assertThat(answers).containsExactly("first", "second", "last");
         assertThat(written).hasValueGreaterThan(node.requests.get(0).getSerializedSize());
+    }
+
+    @Test
+    void clientsOwnSlownessDoesNotCountAsTheNodesSilence() {
+        Duration dialTimeout = Duration.ofSeconds(2);
+        options = new ClientOptions(List.of(node.endpoint()), TIMEOUT, dialTimeout);
+        AtomicInteger dials = new AtomicInteger();
+
+        watch((endpoint, selector, attachment) -> {
+            if (dials.incrementAndGet() == 1) {
+                await().pollDelay(dialTimeout).until(() -> true);
+            }
+            return new ByteByByte(
+                    TcpStream.FACTORY.create(endpoint, selector, attachment),
+                    selector,
+                    new AtomicInteger());
+        });
+
+        assertThat(dials).hasValue(1);
     }
 
     /**

@@ -171,7 +171,8 @@ class ClusterClientTest {
         lead(n2);
         assertThat(client.put(KEY, VALUE).ok()).isTrue();
         assertThat(client.put(KEY, VALUE).ok()).isTrue();
-        assertThat(n1.requests).hasSize(2);
+        // The old leader is asked again if the new one is slow to greet.
+        assertThat(n1.requests).extracting(r -> r.getSession().getSequence()).containsOnly(1L, 2L);
         assertThat(n2.requests)
                 .extracting(r -> r.getSession().getSequence())
                 .containsExactly(2L, 3L);

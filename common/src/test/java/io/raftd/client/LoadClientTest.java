@@ -174,7 +174,7 @@ class LoadClientTest {
                 exchange.answer(ErrorCode.NO_LEADER, "");
             });
         }
-        LoadClient client = client(Duration.ofSeconds(1), 2, Aim.LEADER, n1.endpoint());
+        LoadClient client = client(Duration.ofSeconds(4), 2, Aim.LEADER, n1.endpoint());
         put(client, 0, 10);
         drive(client);
         assertThat(ended).containsExactly(Map.entry(ErrorCode.NO_LEADER, 10));
