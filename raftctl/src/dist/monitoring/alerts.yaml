@@ -61,6 +61,9 @@ groups:
           or max by (job) (count by (job, index) (count_values by (job, index) ("digest",
             raftd_state_digest * on (job, instance) group_left (index)
               count_values without () ("index", raftd_state_digest_index > 0)))) > 1
+          or max by (job) (count by (job, index) (count_values by (job, index) ("digest",
+            raftd_checkpoint_digest * on (job, instance) group_left (index)
+              count_values without () ("index", raftd_checkpoint_index > 0)))) > 1
         labels:
           severity: critical
         annotations:

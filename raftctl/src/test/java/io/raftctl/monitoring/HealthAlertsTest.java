@@ -12,6 +12,7 @@ import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.NodeSample;
 import io.raftd.monitoring.NodeSampler;
 import io.raftd.monitoring.NodeTotals;
+import io.raftd.node.Checkpoint;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
@@ -171,6 +172,15 @@ class HealthAlertsTest {
         check(nodes, "alertname!=\"RaftdDiskFillsUp\"", "[]");
     }
 
+    @Test
+    @Tag("slow")
+    void busyNodesAreComparedByTheirCheckpoints() throws IOException {
+        Nodes nodes = new Nodes();
+        nodes.follower.setDigestIndex(18_000).setStateDigest(5);
+        nodes.followersCheckpoint = -8;
+        check(nodes, "alertname=\"RaftdDiverged\"", "[{value: 1}]");
+    }
+
     /** Checks which alerts fire after the nodes have stayed as they are for 15 minutes. */
     private void check(Nodes nodes, String alerts, String expected) throws IOException {
         StringBuilder test = new StringBuilder("""
@@ -188,11 +198,13 @@ class HealthAlertsTest {
             boolean up = nodes.isUp(node);
             test.append(line.formatted("up" + target + "}", up ? 1 : 0));
             if (up) {
-                scrape(node.build()).samples().forEach((series, value) -> {
-                    String[] parts = series.split("\\{", 2);
-                    String labels = target + (parts.length == 1 ? "}" : "," + parts[1]);
-                    test.append(line.formatted(parts[0] + labels, value));
-                });
+                scrape(node.build(), node == nodes.follower ? nodes.followersCheckpoint : 0)
+                        .samples()
+                        .forEach((series, value) -> {
+                            String[] parts = series.split("\\{", 2);
+                            String labels = target + (parts.length == 1 ? "}" : "," + parts[1]);
+                            test.append(line.formatted(parts[0] + labels, value));
+                        });
             }
         }
         for (ScrapeInterval interval : ScrapeInterval.values()) {
@@ -200,7 +212,7 @@ class HealthAlertsTest {
         }
     }
 
-    private Scrape scrape(Status status) {
+    private Scrape scrape(Status status, long checkpointDigest) {
         boolean refuses =
                 status.getRole().equals("leader") && status.getAlarmsList().contains("NO_SPACE");
         NodeSample sample = new NodeSample(
@@ -213,6 +225,7 @@ class HealthAlertsTest {
                         status.getPeersCount() > 0
                                 && status.getPeersList().stream()
                                         .allMatch(peer -> peer.getPace().getStalledMs() > 0)),
+                new Checkpoint(16_384, checkpointDigest, 0),
                 new NodeTotals(
                         0,
                         0,
@@ -230,6 +243,7 @@ class HealthAlertsTest {
         final Status.Builder follower = node(2);
         final List<Status.Builder> all = List.of(leader, follower, node(3));
         final List<Status.Builder> up = new ArrayList<>(all);
+        long followersCheckpoint;
 
         Nodes() {
             for (Status.Builder member : all) {

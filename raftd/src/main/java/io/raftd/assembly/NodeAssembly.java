@@ -217,6 +217,7 @@ public final class NodeAssembly {
         return new NodeSample(
                 report.status(),
                 node.condition(),
+                node.checkpoint(),
                 new NodeTotals(
                         metrics.leaderChanges(),
                         recorder.journal().droppedTotal(),

@@ -135,8 +135,11 @@ final class NodeMetrics {
         out.gauge(Metric.RAFTD_STATE_BYTES, status.getStateSize());
         out.gauge(Metric.RAFTD_STATE_LIMIT_BYTES, status.getStateLimit());
         // A sample is a double, which holds 53 bits exactly.
-        out.gauge(Metric.RAFTD_STATE_DIGEST, status.getStateDigest() & ((1L << 53) - 1));
+        long exact = (1L << 53) - 1;
+        out.gauge(Metric.RAFTD_STATE_DIGEST, status.getStateDigest() & exact);
         out.gauge(Metric.RAFTD_STATE_DIGEST_INDEX, status.getDigestIndex());
+        out.gauge(Metric.RAFTD_CHECKPOINT_DIGEST, sample.checkpoint().digest() & exact);
+        out.gauge(Metric.RAFTD_CHECKPOINT_INDEX, sample.checkpoint().index());
         out.counter(Metric.RAFTD_EVENTS_DROPPED_TOTAL, sample.totals().droppedEvents());
     }
 

@@ -3,6 +3,7 @@ package io.raftd.monitoring;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.names.NodeRole;
+import io.raftd.node.Checkpoint;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The state of a running node at one moment, for metrics and health checks. The node's event loop
  * takes the sample.
  */
-public record NodeSample(Status status, NodeCondition condition, NodeTotals totals) {
+public record NodeSample(
+        Status status, NodeCondition condition, Checkpoint checkpoint, NodeTotals totals) {
     boolean leads() {
         return NodeRole.LEADER.is(status.getRole());
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppliedState {
     private final ArrayDeque<Entry> committed = new ArrayDeque<>();
+    private final Checkpoints checkpoints = new Checkpoints();
 
     /** Whether the machine has begun the first committed entry, and has not finished it. */
     private boolean withinEntry;
@@ -69,6 +70,10 @@ final class AppliedState {
      */
     long digestIndex() {
         return digestIndex;
+    }
+
+    Checkpoint checkpoint() {
+        return checkpoints.chosen();
     }
 
     /** Returns whether committed entries wait for the next turn. */
@@ -138,6 +143,7 @@ final class AppliedState {
         last = null;
         digest = 0;
         digestIndex = 0;
+        checkpoints.clear();
         machine.discard(load);
     }
 
@@ -151,6 +157,9 @@ final class AppliedState {
         if (applied % Node.DIGEST_EVERY == 0) {
             digest = machine.digest();
             digestIndex = applied;
+            if (last != null) {
+                checkpoints.add(new Checkpoint(applied, digest, last.clusterTimeMs()));
+            }
         }
     }
 }

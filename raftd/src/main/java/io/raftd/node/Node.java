@@ -441,6 +441,11 @@ public final class Node {
                 : NodeCondition.of(cluster, commitLag, now);
     }
 
+    /** Returns the digest that monitoring compares with those of the other nodes. */
+    public Checkpoint checkpoint() {
+        return cluster == null ? Checkpoint.NONE : cluster.machine.checkpoint();
+    }
+
     /** Returns how many committed entries this node has not applied, or 0 if it keeps up. */
     public long overdueEntries() {
         return commitLag.overdueEntries(now);

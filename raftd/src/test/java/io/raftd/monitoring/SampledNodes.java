@@ -2,6 +2,7 @@ package io.raftd.monitoring;
 
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.RequestMeter;
+import io.raftd.node.Checkpoint;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
@@ -31,6 +32,7 @@ final class SampledNodes {
                         .setCluster(Uuids.bytes(new UUID(1, 1)))
                         .build(),
                 new NodeCondition(17, caughtUp, 0, false, false),
+                Checkpoint.NONE,
                 new NodeTotals(
                         0,
                         0,
