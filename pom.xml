@@ -32,6 +32,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jline.version>3.30.16</jline.version>
+    <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lanterna.version>3.1.5</lanterna.version>
@@ -147,6 +148,11 @@
         <groupId>at.favre.lib</groupId>
         <artifactId>bcrypt</artifactId>
         <version>${bcrypt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tomlj</groupId>

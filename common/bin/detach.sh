@@ -4,6 +4,7 @@
 # A JVM can neither fork nor redirect its own output, so the node starts in the background with
 # both streams on a pipe. The launcher reads that until the node is ready. io.raftd.host.Detachment
 # writes the marked lines:
+#   jvm>        the JVM has accepted its flags, and runs raftd
 #   out> TEXT   a line for standard output; an unmarked line is for standard error
 #   log> FILE   the node is ready, and writes its messages to FILE
 # Then a shell takes the pipe over, and ends with the node. It gets only what the JVM itself prints,
@@ -47,13 +48,15 @@ leave_terminal() {
 # Stops the starting node, and then lets the signal $1 end the launcher.
 cancel() {
     kill "$!" 2>/dev/null
-    cat >/dev/null
+    # If the caller ignores SIGTERM, the node has missed an early one.
+    while read -r mark _; do [ "$mark" != 'log>' ] || kill "$!" 2>/dev/null; done
     wait "$!"
     trap - "$1"
     kill -s "$1" $$
 }
 
 # Runs the node's command. Exits with 0 when the node is ready, or else with the node's code.
+# Returns only if the JVM itself refuses to start, and then sets $jvm_messages and $jvm_code.
 detach() {
     { scratch=$(mktemp -d) && mkfifo "$scratch/pipe"; } ||
         refuse "cannot create a pipe in ${TMPDIR:-/tmp}" "set TMPDIR to a writable directory"
@@ -67,8 +70,25 @@ detach() {
     trap 'cancel QUIT' QUIT
     trap 'cancel TERM' TERM
     trap '' PIPE
-    exec 8>&- 9<&-
+    exec 8>&-
 
+    jvm_messages=
+    while IFS= read -r line || [ -n "$line" ]; do
+        case $line in *'jvm>') printf %s "$jvm_messages${line%jvm>}" >&2 && follow_node ;; esac
+        jvm_messages="$jvm_messages$line
+"
+    done
+    wait "$!"
+    jvm_code=$?
+    # A signal is no refusal, except the SIGABRT with which the JVM ends after a failed agent.
+    case $jvm_code in 1 | 2 | 134) ;; *) printf %s "$jvm_messages" >&2 && exit $((jvm_code ? jvm_code : 1)) ;; esac
+    trap - HUP INT QUIT TERM PIPE
+    exec <&9 9<&-
+}
+
+# Passes on the node's lines, and exits when it is ready or has ended.
+follow_node() {
+    exec 9<&-
     answered=
     while IFS= read -r line || [ -n "$line" ]; do
         case $line in

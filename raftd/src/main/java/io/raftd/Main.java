@@ -11,11 +11,11 @@ import io.raftd.files.Build;
 import io.raftd.files.Installation;
 import io.raftd.host.Detachment;
 import io.raftd.host.OutputPaths;
+import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
 import io.raftd.logging.SystemdJournal;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
-import io.raftd.signals.Signals;
 import io.raftd.text.Advice;
 import io.raftd.text.TerminalText;
 import java.nio.file.Path;
@@ -39,11 +39,9 @@ public final class Main {
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Installation.avoidSpawnHelper();
-        // The launcher has undone nohup, so a hang-up would end the process until Service runs.
-        Signals.handle("HUP", () -> {});
         Installation.openFiles();
         if (Detachment.isAwaited()) {
-            Detachment.markStandardOutput();
+            Detachment.begin();
         }
         Runtime.getRuntime().halt(run(args).number());
     }
@@ -75,6 +73,9 @@ public final class Main {
             if (invocation.verb() == Verb.CHECK) {
                 warnings.forEach(Main::warn);
                 return new StartupCheck(config, System.out, System.err).run();
+            }
+            if (Boolean.getBoolean("raftd.onlyLook")) {
+                return new StartCommand(config).isRunning() ? ExitCode.STOPPED : ExitCode.FAILED;
             }
             if (invocation.detach() != Detachment.isAwaited()) {
                 throw ExitException.usage(

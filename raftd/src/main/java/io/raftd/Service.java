@@ -13,6 +13,7 @@ import io.raftd.config.SettingValues;
 import io.raftd.disk.DiskThread;
 import io.raftd.files.FileProblem;
 import io.raftd.host.DataPathProblem;
+import io.raftd.host.IgnoredSignals;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
@@ -46,10 +47,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -133,7 +135,7 @@ final class Service {
      * @param unlessRunning whether it is enough that another process runs this node
      */
     ExitCode run(boolean unlessRunning) throws InterruptedException {
-        List<String> ignored = handleSignals();
+        Map<String, Runnable> ignored = handleSignals();
         DiskFiles disk = unlessRunning
                 ? new StartCommand(config).openUnlessRunning(this::openData)
                 : openData();
@@ -143,7 +145,8 @@ final class Service {
         directory = disk;
         note(Phase.STARTING);
         diagnostics.openFile();
-        ignored.forEach(log::warn);
+        NativeLibraries.unpackInto(config.data());
+        ignored.forEach(IgnoredSignals::handle);
         DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
         writePid();
@@ -160,25 +163,22 @@ final class Service {
         }
     }
 
-    /** Installs the handlers. Returns a warning for each needed signal that stays ignored. */
-    private List<String> handleSignals() {
-        List<String> warnings = new ArrayList<>();
-        if (Signals.isIgnoring(Signals.handle("TERM", () -> stop(ExitCode.TERMINATED)))) {
-            warnings.add(Advice.join(
-                    "SIGTERM cannot stop this node, because its caller ignored the signal",
-                    "start it without that trap"));
-        }
-        if (Signals.isIgnoring(Signals.handle("HUP", this::reload))) {
-            warnings.add(Advice.join(
-                    "SIGHUP cannot reload this node, because its caller ignored the signal",
-                    "use raftd start without nohup"));
-        }
+    /** Installs the handlers. Returns the needed ones whose signals the caller has ignored. */
+    private Map<String, Runnable> handleSignals() {
+        Map<String, Runnable> ignored = new TreeMap<>();
+        Map<String, Runnable> needed =
+                Map.of("TERM", () -> stop(ExitCode.TERMINATED), "HUP", this::reload);
+        needed.forEach((signal, action) -> {
+            if (Signals.isIgnoring(Signals.handle(signal, action))) {
+                ignored.put(signal, action);
+            }
+        });
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         for (String signal : List.of("USR1", "USR2")) {
             // logrotate sends these. A log file that was moved is reopened by any message.
             Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
         }
-        return warnings;
+        return ignored;
     }
 
     /** Tells {@code raftd start} and {@code raftd stop} how far the node has come. */
@@ -242,7 +242,6 @@ final class Service {
     }
 
     private Sockets openSockets() {
-        NativeLibraries.unpackInto(config.data());
         Sockets sockets = Sockets.open(DaemonThreads.named("raftd-loop"));
         NativeLibraries.tidy(config.data());
         return sockets;

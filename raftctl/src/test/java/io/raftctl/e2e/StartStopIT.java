@@ -59,6 +59,31 @@ class StartStopIT extends ScriptedNode {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"RAFTD_JAVA_OPTS", "JAVA_TOOL_OPTIONS"})
+    void portOfAnAgentHindersNeitherStartNorStop(String variable) {
+        environment.put(
+                variable,
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:"
+                        + LoopbackPorts.free(1).get(0));
+        Ended both = succeed(start + " & " + start + " && wait $!");
+        assertThat(both.out()).containsOnlyOnce("raftd ready").contains("n1 already runs");
+        assertThat(both.err()).doesNotContain("ERROR");
+        assertThat(succeed("kill $(cat pid); " + start).out()).startsWith("raftd ready");
+        succeed(STOP);
+    }
+
+    @Test
+    void refusalOfTheJvmIsShownOnce() {
+        assertFails("RAFTD_JAVA_OPTS=-Xbogus " + start, 1, "Unrecognized option: -Xbogus");
+    }
+
+    @Test
+    void nodeUnderNohupSurvivesAHangUpAtAnyMomentAndReloads() {
+        succeed("trap '' HUP; " + node + " >messages 2>&1 &"
+                + " until grep -qs 'log level reloaded' messages; do kill -HUP $! || exit; done");
+    }
+
     @Test
     void anotherIdOrAddressIsAnError() {
         succeed(start);

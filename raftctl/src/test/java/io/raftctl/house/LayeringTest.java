@@ -197,7 +197,9 @@ class LayeringTest {
                     CONFIG,
                     Set.of(LOGGING, SERVER, SECURITY, TLS, RAFT, NODE, FILES, PROTOCOL, UNITS)),
             Map.entry(LOGGING, Set.of()),
-            Map.entry(HOST, Set.of(CONFIG, LOGGING, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
+            Map.entry(
+                    HOST,
+                    Set.of(CONFIG, LOGGING, SIGNALS, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
             Map.entry(DISK, Set.of(RAFT, NODE, METRICS, LOGGING)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
@@ -317,6 +319,7 @@ class LayeringTest {
             Map.entry("org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class))),
             Map.entry("com.googlecode.lanterna", in(DASHBOARD_UI)),
             Map.entry("org.tomlj", in(CONFIG)),
+            Map.entry("com.sun.jna", in(HOST)),
             Map.entry("at.favre.lib", in(SECURITY)),
             Map.entry("org.openjdk.jmh", in()),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.

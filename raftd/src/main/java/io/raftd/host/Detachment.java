@@ -29,8 +29,12 @@ public final class Detachment {
         return Boolean.getBoolean("raftd.detach");
     }
 
-    /** Marks what is printed to standard output, which shares its pipe with standard error. */
-    public static void markStandardOutput() {
+    /**
+     * Tells the launcher that the JVM runs, and from then on marks what is printed to standard
+     * output, which shares its pipe with standard error.
+     */
+    public static void begin() {
+        System.out.print("jvm>\n");
         System.setOut(new PrintStream(new MarkedLines(), false, UTF_8));
     }
 

@@ -9,18 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Makes Netty unpack its native libraries under the data directory, because the system's temporary
- * directory may be mounted noexec. Netty deletes the libraries after loading them. If the libraries
- * cannot be loaded, Netty works without them.
+ * Makes Netty and JNA unpack their native libraries under the data directory, because the system's
+ * temporary directory may be mounted noexec. They delete the libraries after loading them. If the
+ * libraries cannot be loaded, Netty works without them.
  */
 public final class NativeLibraries {
     private static final String DIRECTORY = "native";
 
     private NativeLibraries() {}
 
-    /** Sets the directory for the libraries. This must be called before Netty is first used. */
+    /** Sets the directory for the libraries. This must be called before either is first used. */
     public static void unpackInto(Path data) {
         System.setProperty("io.netty.native.workdir", data.resolve(DIRECTORY).toString());
+        System.setProperty("jna.tmpdir", data.resolve(DIRECTORY).toString());
     }
 
     /** Removes the directory for the libraries, including files left by an earlier process. */

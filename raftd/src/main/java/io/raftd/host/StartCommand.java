@@ -20,7 +20,17 @@ public final class StartCommand {
     /** The wait for a holder to leave. One that starts gets as long as it needs. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** The wait for a node that was started at the same moment to take the lock. */
+    private static final Duration TIME_TO_LOCK = Duration.ofSeconds(5);
+
+    private enum Found {
+        NOBODY,
+        UNDECIDED,
+        THIS_NODE
+    }
+
     private final DaemonConfig config;
+    private Polling polling = new Polling(TIMEOUT);
     private boolean waited;
 
     public StartCommand(DaemonConfig config) {
@@ -29,7 +39,6 @@ public final class StartCommand {
 
     /** Opens the directory. If the node already runs, says so and returns null. */
     public @Nullable DiskFiles openUnlessRunning(Supplier<DiskFiles> open) {
-        Polling polling = new Polling(TIMEOUT);
         while (true) {
             RuntimeException inUse;
             try {
@@ -40,23 +49,43 @@ public final class StartCommand {
                 }
                 inUse = failure;
             }
-            try {
-                DirectoryHolder holder = DirectoryHolder.of(config.data());
-                if (holder != null && isThisNodeAndReady(holder)) {
-                    System.out.println(config.id() + " already runs"
-                            + (holder.process() == null ? "" : " as " + holder.process()));
-                    return null;
-                }
-                if (holder != null && holder.is(Phase.STARTING)) {
-                    polling = new Polling(TIMEOUT);
-                }
-            } catch (IOException e) {
-                throw ExitException.usage(DataPathProblem.unusable(config.data(), e));
+            if (look() == Found.THIS_NODE) {
+                return null;
             }
             sayWaiting();
             if (!polling.pause()) {
                 throw inUse;
             }
+        }
+    }
+
+    /** Waits in the same way, but leaves the directory alone. If the node runs, says so. */
+    public boolean isRunning() {
+        Polling forRival = new Polling(TIME_TO_LOCK);
+        Found found;
+        do {
+            found = look();
+        } while (found != Found.THIS_NODE && (found == Found.NOBODY ? forRival : polling).pause());
+        return found == Found.THIS_NODE;
+    }
+
+    private Found look() {
+        try {
+            DirectoryHolder holder = DirectoryHolder.of(config.data());
+            if (holder == null) {
+                return Found.NOBODY;
+            }
+            if (isThisNodeAndReady(holder)) {
+                System.out.println(config.id() + " already runs"
+                        + (holder.process() == null ? "" : " as " + holder.process()));
+                return Found.THIS_NODE;
+            }
+            if (holder.is(Phase.STARTING)) {
+                polling = new Polling(TIMEOUT);
+            }
+            return Found.UNDECIDED;
+        } catch (IOException e) {
+            throw ExitException.usage(DataPathProblem.unusable(config.data(), e));
         }
     }
 
