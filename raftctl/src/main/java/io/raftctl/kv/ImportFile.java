@@ -23,8 +23,14 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 
 /**
  * Validates the input of {@code raftctl kv import}, and holds its keys and values until they are
@@ -38,7 +44,12 @@ final class ImportFile implements Closeable {
     private final InputFile input;
     private final Path scratch;
     private final FileChannel spool;
-    private long keys;
+
+    /** The number of the last line of each key that may be repeated. */
+    private final Map<ByteString, Long> lastLines = new HashMap<>();
+
+    private long lines;
+    private long superseded;
     private int largestBytes;
     private String largest = "";
 
@@ -52,6 +63,7 @@ final class ImportFile implements Closeable {
     /** Reads the whole input. Fails at the first invalid line. */
     void load() {
         CodedOutputStream out = CodedOutputStream.newInstance(new SpoolOutput(), BUFFER_BYTES);
+        IntStream.Builder hashes = IntStream.builder();
         try (BufferedInputStream in = new BufferedInputStream(input.open(), BUFFER_BYTES);
                 TextFile text = new TextFile(in, input.name())) {
             if (SnapshotFile.isSnapshot(in)) {
@@ -65,13 +77,37 @@ final class ImportFile implements Closeable {
                     Txn.Put put = parse(line, place);
                     measure(put, place);
                     out.writeMessageNoTag(put);
-                    keys++;
+                    hashes.add(hash(put));
+                    lines++;
                 }
             }
             out.flush();
+            findRepeatedKeys(hashes.build().sorted().toArray());
         } catch (IOException e) {
             throw input.unreadable("JSON lines", e);
         }
+    }
+
+    /** Fills {@link #lastLines}. Only keys that share their hash are kept in memory. */
+    private void findRepeatedKeys(int[] sortedHashes) throws IOException {
+        int[] shared = IntStream.range(1, sortedHashes.length)
+                .filter(i -> sortedHashes[i] == sortedHashes[i - 1])
+                .map(i -> sortedHashes[i])
+                .toArray();
+        if (shared.length > 0) {
+            forEachLine((put, line) -> {
+                if (Arrays.binarySearch(shared, hash(put)) >= 0
+                        && lastLines.put(put.getKey(), line) != null) {
+                    superseded++;
+                }
+            });
+        }
+    }
+
+    private static int hash(Txn.Put put) {
+        CRC32C hash = new CRC32C();
+        hash.update(put.getKey().toByteArray());
+        return (int) hash.getValue();
     }
 
     /** Writes to the temporary file, whose failures are not those of the input. */
@@ -180,15 +216,26 @@ final class ImportFile implements Closeable {
     }
 
     long keys() {
-        return keys;
+        return lines - superseded;
     }
 
-    /** Passes all keys to the consumer, in the file's order. */
+    /**
+     * Passes all keys to the consumer, in the file's order. Of a repeated key, the last line
+     * counts.
+     */
     void forEach(Consumer<Txn.Put> consumer) throws IOException {
+        forEachLine((put, line) -> {
+            if (lastLines.getOrDefault(put.getKey(), line) == line) {
+                consumer.accept(put);
+            }
+        });
+    }
+
+    private void forEachLine(ObjLongConsumer<Txn.Put> consumer) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(
                 Channels.newInputStream(spool.position(0)), BUFFER_BYTES);
-        for (long i = 0; i < keys; i++) {
-            consumer.accept(Txn.Put.parseFrom(in.readByteArray()));
+        for (long i = 0; i < lines; i++) {
+            consumer.accept(Txn.Put.parseFrom(in.readByteArray()), i);
             // The stream would refuse to go beyond 2 GiB.
             in.resetSizeCounter();
         }

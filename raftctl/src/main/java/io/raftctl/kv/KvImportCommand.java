@@ -21,9 +21,7 @@ import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +47,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 "Each line is an object with 'key' and 'value', or with 'keyBase64' and"
                         + " 'valueBase64'. The whole file is checked before the first write. The"
                         + " command asks for confirmation before it replaces a value. It never"
-                        + " deletes a key.",
+                        + " deletes a key. If a key is repeated, its last line counts.",
                 "A large file is imported in several writes. If the import stops partway,"
                         + " you can run the command again."
                         + " The keys wait in TMPDIR (default /tmp).");
@@ -151,9 +149,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         void run(ImportFile file, String activity, Consumer<Txn.Builder> changes)
                 throws IOException {
             try (ProgressReporter progress = globals().progress()) {
-                Map<ByteString, Txn.Put> batch = new LinkedHashMap<>();
+                List<Txn.Put> batch = new ArrayList<>();
                 WriteBatches batches = new WriteBatches(client, full -> {
-                    process(List.copyOf(batch.values()), changes);
+                    process(batch, changes);
                     batch.clear();
                     if (file.keys() >= KEYS_FOR_PROGRESS) {
                         progress.show(
@@ -163,13 +161,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                     }
                 });
                 file.forEach(put -> {
-                    // A transaction may write a key only once.
-                    if (batch.containsKey(put.getKey())) {
-                        batches.flush();
-                    }
                     // The comparison is larger than the write, so it decides what fits.
                     batches.add(comparison(put));
-                    batch.put(put.getKey(), put);
+                    batch.add(put);
                 });
                 batches.flush();
             }

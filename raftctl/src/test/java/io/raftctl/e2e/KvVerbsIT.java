@@ -239,6 +239,18 @@ class KvVerbsIT {
         }
     }
 
+    @Test
+    void importWritesOnlyTheLastLineOfARepeatedKey() {
+        StringBuilder file = new StringBuilder();
+        for (int i = 0; i < 5000; i++) {
+            file.append("{\"key\":\"k%d\",\"value\":\"%d\"}\n".formatted(i % 2000, i));
+        }
+        assertThat(cli().stdin(file.toString()).run("kv", "import").out())
+                .contains("2000 created, 0 replaced");
+        assertThat(cli().run("kv", "get", "k7").out()).isEqualTo("4007\n");
+        assertThat(cli().stdin(file.toString()).run("kv", "import").out()).isEqualTo("unchanged\n");
+    }
+
     private static Map<Bytes, Bytes> contents(RaftdClient client) {
         return client.list(Keys.prefix("")).items().stream()
                 .collect(Collectors.toMap(KeyItem::key, KeyItem::value));

@@ -94,6 +94,9 @@ class KvTranscriptTest {
     @Test
     void importSaysHowFarItGot() {
         cluster.on(OpCase.TXN, (node, request, body) -> {
+            if (request.getTxn().getThenCount() > 1) {
+                return Answer.failed(ErrorCode.TOO_LARGE, "one key at a time");
+            }
             Txn.Op first = request.getTxn().getThen(0);
             if (first.getPut().getValue().toStringUtf8().equals("2")) {
                 return Answer.failed(ErrorCode.STATE_FULL, "the store is full");
@@ -103,7 +106,8 @@ class KvTranscriptTest {
             return Answer.of(response);
         });
         String line = "{\"key\":\"a\",\"value\":\"1\"}\n";
-        transcript.run(cluster.cli().stdin(line + line.replace('1', '2')), "kv", "import");
+        transcript.run(
+                cluster.cli().stdin(line + "{\"key\":\"b\",\"value\":\"2\"}\n"), "kv", "import");
         transcript.verify("kv-import");
     }
 
