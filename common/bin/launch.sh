@@ -252,7 +252,8 @@ raftd_flags="$raftd_flags -Dio.netty.allocator.maxOrder=8"
 # Name the allocator that raftd uses, so that Netty does not also set up its default allocator.
 raftd_flags="$raftd_flags -Dio.netty.allocator.type=pooled"
 # Netty would look for a network card to name its channels after, and warn on a host without one.
-raftd_flags="$raftd_flags -Dio.netty.machineId=02:00:00:00:00:00"
+machine_id=-Dio.netty.machineId=02:00:00:00:00:00
+raftd_flags="$raftd_flags $machine_id"
 # Netty's search for leaked buffers takes stack traces, which cost 2% of the CPU time under reads.
 raftd_flags="$raftd_flags -Dio.netty.leakDetection.level=disabled"
 
@@ -269,6 +270,8 @@ raftctl_flags="$raftctl_flags -XX:-UsePerfData"
 raftctl_flags="$raftctl_flags -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
 # Send the thread dump after a SIGQUIT to stderr, because stdout carries data.
 raftctl_flags="$raftctl_flags -XX:+DisplayVMOutputToStderr"
+# The client for etcd uses Netty.
+raftctl_flags="$raftctl_flags $machine_id"
 # Stop picocli from searching all jars for Groovy.
 raftctl_flags="$raftctl_flags -Dpicocli.disable.closures=true"
 # Stop picocli from looking up 19 type converters for each command. raftctl has its own.

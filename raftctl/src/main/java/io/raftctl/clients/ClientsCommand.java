@@ -52,7 +52,7 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Show who uses the cluster, the busiest first",
                 "Measures for a second, at all nodes and over all protocols. A client goes by"
-                        + " the name in its certificate, or else by its host."
+                        + " its user, the name in its certificate, or else its host."
                         + " This command's own connections count too.");
         syntax.examples("raftctl clients", "raftctl clients -o json");
     }

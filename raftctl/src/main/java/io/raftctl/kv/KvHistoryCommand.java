@@ -40,7 +40,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                 "A cluster keeps no history at first. The history starts when you give"
                         + " --enable, or when a client first uses a watch, a lock, a transaction"
                         + " or an expiring key. Starting the history raises the cluster to"
-                        + " feature level 2. Older versions of raftd do not support that level.");
+                        + " at least feature level 2, which the first release does not support.");
         syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--enable")
                 .about("begin to keep the changes of all keys")

@@ -59,7 +59,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 "The oldest entry comes first. The column WHAT says what each entry changes, and"
                         + " LEADER who led its term. On a terminal, long writes are cut to fit."
                         + " -o wide cuts nothing, and adds the type, size and time of each entry.",
-                "The column BY names the caller: the name in its certificate, or without TLS the"
+                "The column BY names the caller: its user, the name in its certificate, or the"
                         + " address from which it connected. That needs feature level 4.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
                 "--from, --to, --since, --prefix and --by also search the entries that nodes keep"

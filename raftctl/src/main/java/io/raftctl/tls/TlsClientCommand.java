@@ -27,8 +27,9 @@ final class TlsClientCommand extends IssuingVerb {
         syntax.about(
                 "Create the certificate of a person or a program",
                 "Writes DIR/NAME. The role determines what the client may do. A monitor"
-                        + " sees status, health and events. A reader can also read keys and"
-                        + " save snapshots. A writer can also change keys. An admin can do"
+                        + " sees status, health and events. A reader can also read keys, and"
+                        + " save snapshots of a cluster without users."
+                        + " A writer can also change keys. An admin can do"
                         + " everything.");
         describeDirectory(syntax, "the directory of the CA");
         syntax.parameter("NAME")

@@ -6,6 +6,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
@@ -162,8 +163,8 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
         report.leftOut().forEach(line -> lines.add("  " + line));
         List<String> inverse = undo.inverse();
         if (!inverse.isEmpty()) {
-            lines.add("  to reverse " + (report.isRepetition() ? "only this run" : "this")
-                    + ": raftctl " + String.join(" ", inverse));
+            lines.add("  to reverse " + (report.isRepetition() ? "only this run" : "this") + ": "
+                    + SuggestedCommands.of(globals()).address(Step.run(inverse)));
         }
         globals().output().print(Document.lines(lines, members(report, undo, inverse)));
     }

@@ -57,10 +57,11 @@ class AdviceCommandsTest {
     /** A name in single quotes only mentions a verb. */
     private static boolean hidesCommand(String text) {
         SuggestedCommands commands = new SuggestedCommands("a:1", List.of());
-        return Stream.of(text.split("(?<!')raftctl "))
-                .skip(1)
-                .map(rest -> Step.run(List.of(rest.split("[ ,;.]"))))
-                .anyMatch(step -> !commands.address(step).equals(step));
+        return text.endsWith(": raftctl ")
+                || Stream.of(text.split("(?<!')raftctl "))
+                        .skip(1)
+                        .map(rest -> Step.run(List.of(rest.split("[ ,;.]"))))
+                        .anyMatch(step -> !commands.address(step).equals(step));
     }
 
     private static List<String> strings(Source source) {

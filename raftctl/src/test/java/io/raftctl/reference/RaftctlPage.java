@@ -154,6 +154,9 @@ final class RaftctlPage {
                         "The directory with your certificate, unless `--tls` or"
                                 + " RAFTCTL_TLS is set.")
                 .item(
+                        Roff.italic("$XDG_STATE_HOME/raftctl/history"),
+                        "The lines that you have typed in `raftctl shell`.")
+                .item(
                         Roff.italic("$XDG_STATE_HOME/raftctl/playground"),
                         "The data of `raftctl playground`, unless `--dir` names another "
                                 + "directory.");

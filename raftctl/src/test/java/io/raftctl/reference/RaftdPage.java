@@ -132,6 +132,9 @@ final class RaftdPage {
                         "The default for `--" + option(name) + "`. The variable overrides the"
                                 + " configuration file."));
         page.item(
+                        Roff.bold("RAFTD_SHARED_BY"),
+                        "The number of nodes that divide this machine's memory among them.")
+                .item(
                         Roff.bold("RAFTD_JAVA_OPTS"),
                         "Extra flags for the Java virtual machine. These flags and those in"
                                 + " JAVA_TOOL_OPTIONS override the flags that raftd sets by"

@@ -39,8 +39,8 @@ public final class Flags {
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
         "  raftd start --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
         "  raftd stop --data n4",
-        "  raftd --config /etc/raftd.toml",
-        "  raftd check --config /etc/raftd.toml"
+        "  raftd --config /etc/raftd/raftd.toml",
+        "  raftd check --config /etc/raftd/raftd.toml"
     };
 
     /** What to do with the node. */
