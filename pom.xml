@@ -49,6 +49,8 @@
 
     <!-- Several test JVMs run at once and leave no core for a concurrent collector. -->
     <test.jvm.flags>-ea -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid --enable-native-access=ALL-UNNAMED</test.jvm.flags>
+    <!-- The user's flags could name a second collector, and every JVM would announce them on stderr. -->
+    <test.hidden.variables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden.variables>
     <module.forks>2</module.forks>
     <test.forks>${module.forks}</test.forks>
     <!-- In a short run, the optimizing compiler costs more than it saves. -->
@@ -291,6 +293,7 @@
               <test.sampled>${test.sampled}</test.sampled>
             </systemPropertyVariables>
             <argLine>@{argLine} ${test.jvm.flags} ${test.jvm.compilers}</argLine>
+            <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <properties>
               <configurationParameters>junit.jupiter.execution.timeout.default=${test.timeout}</configurationParameters>
             </properties>
@@ -304,6 +307,7 @@
             <forkCount>${test.forks}</forkCount>
             <groups>${process.tags}</groups>
             <argLine>@{argLine} ${test.jvm.flags} ${process.jvm.compilers}</argLine>
+            <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <properties>
               <configurationParameters>junit.jupiter.execution.timeout.default=${test.timeout}</configurationParameters>
             </properties>

@@ -217,11 +217,11 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.home}/bin/java</executable>
+                  <executable>env</executable>
                   <classpathScope>compile</classpathScope>
-                  <!-- The serial collector adds no threads. JMH's forks inherit these flags. A failed benchmark
-                       fails the build. -->
-                  <commandlineArgs>-XX:+UseSerialGC -Xms2g -Xmx2g "-Dlogback.configurationFile=${project.basedir}/src/test/resources/logback-test.xml" -classpath "${project.build.directory}/jmh-classes${path.separator}%classpath" org.openjdk.jmh.Main -foe true ${jmh.args}</commandlineArgs>
+                  <!-- The serial collector adds no threads, and the user's variables could name a second one.
+                       JMH's forks inherit these flags. A failed benchmark fails the build. -->
+                  <commandlineArgs>-u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS -u _JAVA_OPTIONS "${java.home}/bin/java" -XX:+UseSerialGC -Xms2g -Xmx2g "-Dlogback.configurationFile=${project.basedir}/src/test/resources/logback-test.xml" -classpath "${project.build.directory}/jmh-classes${path.separator}%classpath" org.openjdk.jmh.Main -foe true ${jmh.args}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
