@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,26 +46,13 @@ class NameCacheIT {
     @Test
     void cacheTimeIsSetBeforeFirstLookup() throws Exception {
         String address = "localhost:" + DaemonProcess.freePort();
-        Path err = directory.resolve("err");
-        Process process = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--add-exports=java.base/sun.net=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Probe.class.getName(),
-                        "--id=n1",
-                        "--listen=" + address,
-                        "--data=" + directory.resolve("data"),
-                        "--bootstrap=n1=" + address,
-                        "--ready-file",
-                        directory.resolve("ready").toString()))
-                .redirectError(err.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-            assertThat(err).content().endsWith("kept for 1 s, 1 s\n");
-        } finally {
-            process.destroyForcibly().onExit().join();
-        }
+        Outcome probe = Subprocess.of(
+                        Subprocess.java(Probe.class, "--add-exports=java.base/sun.net=ALL-UNNAMED"))
+                .with("--id=n1", "--listen=" + address, "--data=" + directory.resolve("data"))
+                .with("--bootstrap=n1=" + address)
+                .with("--ready-file", directory.resolve("ready").toString())
+                .within(Duration.ofMinutes(2))
+                .run();
+        assertThat(probe.err()).endsWith("kept for 1 s, 1 s\n");
     }
 }

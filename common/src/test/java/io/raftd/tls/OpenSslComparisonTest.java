@@ -3,9 +3,11 @@ package io.raftd.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -100,21 +102,20 @@ class OpenSslComparisonTest {
     /**
      * With -partial_chain, OpenSSL trusts every certificate in the CA file, as raftd and etcd do.
      */
-    private Verdict openssl(RandomChain chain) throws IOException, InterruptedException {
+    private Verdict openssl(RandomChain chain) throws IOException {
         Files.writeString(directory.resolve("ca.crt"), Pem.encode(chain.trusted));
         Files.writeString(directory.resolve("tls.crt"), Pem.encode(chain.presented));
         String command = "openssl verify -no-CApath -no-CAstore -partial_chain -CAfile ca.crt"
                 + " -untrusted tls.crt -purpose ssl" + chain.side + " tls.crt";
-        Process process;
+        Outcome openssl;
         try {
-            process = new ProcessBuilder(command.split(" "))
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
+            openssl = Subprocess.of(command.split(" "))
+                    .in(directory)
+                    .mergeErrors()
+                    .run();
+        } catch (UncheckedIOException e) {
             return abort("openssl is not installed: " + e.getMessage());
         }
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Verdict(process.waitFor() == 0, output.strip().replace('\n', ' '));
+        return new Verdict(openssl.exit() == 0, openssl.out().strip().replace('\n', ' '));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.Main;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
-import java.io.IOException;
+import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -30,12 +30,8 @@ class InterruptNoticeTest {
             Process put = startPut(cluster, err);
             try {
                 assertThat(received.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
-                assertThat(new ProcessBuilder("sh", "-c", "kill -INT " + put.pid())
-                                .start()
-                                .waitFor())
-                        .isZero();
-                assertThat(put.waitFor(60, TimeUnit.SECONDS)).isTrue();
-                assertThat(put.exitValue()).isEqualTo(130);
+                Subprocess.of("sh", "-c", "kill -INT " + put.pid()).succeed();
+                assertThat(Subprocess.exitCode(put)).isEqualTo(130);
                 assertThat(err)
                         .content()
                         .containsOnlyOnce("it may still take effect")
@@ -48,23 +44,13 @@ class InterruptNoticeTest {
         }
     }
 
-    private static Process startPut(FakeCluster cluster, Path err) throws IOException {
+    private static Process startPut(FakeCluster cluster, Path err) {
         // A build that runs in the background ignores SIGINT, and its children inherit that.
-        return new ProcessBuilder(
-                        "env",
-                        "--default-signal=INT",
-                        System.getProperty("java.home") + "/bin/java",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "--endpoints=" + cluster.endpoints(),
-                        "--tls=off",
-                        "--timeout=2m",
-                        "kv",
-                        "put",
-                        "k",
-                        "v")
-                .redirectError(err.toFile())
+        return Subprocess.of("env", "--default-signal=INT")
+                .with(Subprocess.java(Main.class))
+                .with("--endpoints=" + cluster.endpoints(), "--tls=off", "--timeout=2m")
+                .with("kv", "put", "k", "v")
+                .errors(err)
                 .start();
     }
 }

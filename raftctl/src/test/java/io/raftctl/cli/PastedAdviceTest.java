@@ -1,10 +1,10 @@
 package io.raftctl.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.house.RequiredPrograms;
+import io.raftd.testing.Subprocess;
 import io.raftd.text.ShellWord;
 import io.raftd.text.TerminalText;
 import java.io.IOException;
@@ -29,12 +29,13 @@ class PastedAdviceTest {
         String line = words.stream().map(ShellWord::of).collect(joining(" "));
         assertThat(TerminalText.escape(line)).isEqualTo(line);
         Path script = Files.writeString(directory.resolve("script"), "printf '<%s>' " + line);
-        ProcessBuilder builder = new ProcessBuilder(shell, script.toString())
-                .directory(directory.toFile())
-                .redirectErrorStream(true);
-        builder.environment().put("HOME", directory.toString());
-        builder.environment().put("LC_ALL", "C.UTF-8");
-        return new String(builder.start().getInputStream().readAllBytes(), UTF_8);
+        return Subprocess.of(shell, script.toString())
+                .in(directory)
+                .env("HOME", directory.toString())
+                .env("LC_ALL", "C.UTF-8")
+                .mergeErrors()
+                .run()
+                .out();
     }
 
     @ParameterizedTest

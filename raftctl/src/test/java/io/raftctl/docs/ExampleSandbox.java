@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.raftctl.house.Sources;
 import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
@@ -44,11 +43,11 @@ final class ExampleSandbox implements AutoCloseable {
      * Runs the commands in one shell and a new directory. Fails if any result differs from the
      * documented result.
      */
-    void verify(List<ConsoleExample> examples) throws IOException, InterruptedException {
+    void verify(List<ConsoleExample> examples) throws IOException {
         Path results = Files.createTempDirectory(home, "results");
         Process shell = start(Files.writeString(results.resolve("script"), script(examples)));
-        if (!shell.waitFor(4, TimeUnit.MINUTES)) {
-            shell.destroyForcibly().waitFor();
+        if (!Subprocess.exits(shell, Duration.ofMinutes(4))) {
+            Subprocess.kill(shell);
         }
         List<String> differences = new ArrayList<>();
         for (int i = 0; i < examples.size(); i++) {
@@ -99,26 +98,27 @@ final class ExampleSandbox implements AutoCloseable {
         for (String name : List.of("raftctl", "raftd", "completions", "man")) {
             Files.createSymbolicLink(directory.resolve(name), Sources.ROOT.resolve(name));
         }
-        ProcessBuilder builder = new ProcessBuilder("bash", script.toString())
-                .directory(directory.toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(script.resolveSibling("shell.out").toFile());
-        Map<String, String> variables = builder.environment();
-        variables.keySet().retainAll(List.of("JAVA_HOME", "RAFTD_JAVA_OPTS"));
-        variables.put("HOME", home.toString());
-        variables.put("TMPDIR", home.toString());
-        variables.put("RAFTCTL_NODE_FILES", "/dev/null");
-        variables.put("XDG_STATE_HOME", home.resolve("state").toString());
-        variables.put("LC_ALL", "C.UTF-8");
-        variables.put(
-                "PATH",
-                "%1$s/raftctl/bin:%1$s/raftd/bin:%2$s".formatted(directory, System.getenv("PATH")));
-        variables.put(
-                "RAFTCTL_ENDPOINTS", withFreePorts("127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003"));
-        // On a busy machine, a node can need more than the default 5 s to start.
-        variables.put("RAFTCTL_TIMEOUT", "60s");
-        return builder.start();
+        return Subprocess.of("bash", script.toString())
+                .in(directory)
+                .noInput()
+                .mergeErrors()
+                .output(script.resolveSibling("shell.out"))
+                .clearEnv("JAVA_HOME", "RAFTD_JAVA_OPTS")
+                .env("HOME", home.toString())
+                .env("TMPDIR", home.toString())
+                .env("RAFTCTL_NODE_FILES", "/dev/null")
+                .env("XDG_STATE_HOME", home.resolve("state").toString())
+                .env("LC_ALL", "C.UTF-8")
+                .env(
+                        "PATH",
+                        "%1$s/raftctl/bin:%1$s/raftd/bin:%2$s"
+                                .formatted(directory, System.getenv("PATH")))
+                .env(
+                        "RAFTCTL_ENDPOINTS",
+                        withFreePorts("127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003"))
+                // On a busy machine, a node can need more than the default 5 s to start.
+                .env("RAFTCTL_TIMEOUT", "60s")
+                .start();
     }
 
     private static String read(Path file) throws IOException {

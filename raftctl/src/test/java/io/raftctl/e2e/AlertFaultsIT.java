@@ -11,6 +11,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Request;
+import io.raftd.testing.Subprocess;
 import io.raftd.tls.CertificateAuthority.Validity;
 import io.raftd.tls.CertificateClaims;
 import java.io.IOException;
@@ -62,7 +63,8 @@ class AlertFaultsIT {
     void mount(TestInfo test) throws Exception {
         faultName = test.getTestMethod().orElseThrow().getName();
         Files.createDirectory(disk());
-        system("mount", "-t", "tmpfs", "-o", "size=1g", "tmpfs", disk().toString());
+        Subprocess.of("mount", "-t", "tmpfs", "-o", "size=1g", "tmpfs", disk().toString())
+                .succeed();
         for (String id : MonitoredCluster.IDS) {
             Files.createSymbolicLink(
                     Files.createDirectories(daemons.directory(id)).resolve("data"),
@@ -72,13 +74,7 @@ class AlertFaultsIT {
 
     @AfterEach
     void unmount() throws Exception {
-        system("umount", "--lazy", disk().toString());
-    }
-
-    private static void system(String... command) throws Exception {
-        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor())
-                .as(command[0])
-                .isZero();
+        Subprocess.of("umount", "--lazy", disk().toString()).succeed();
     }
 
     /**
@@ -198,8 +194,10 @@ class AlertFaultsIT {
         cluster.start(daemons);
         record(
                 "RaftdDiskFillsUp",
-                () -> system("mount", "-o", "remount,size=60m", disk().toString()),
-                () -> system("mount", "-o", "remount,size=1g", disk().toString()));
+                () -> Subprocess.of("mount", "-o", "remount,size=60m", disk().toString())
+                        .succeed(),
+                () -> Subprocess.of("mount", "-o", "remount,size=1g", disk().toString())
+                        .succeed());
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.house.RequiredPrograms;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,15 +41,14 @@ class BackupAndBundleIT {
     }
 
     /** Runs a program in the test's directory. The result's {@code out} includes stderr. */
-    private Ended run(String... command) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(dir.toFile()).redirectErrorStream(true);
-        builder.environment().putAll(daemons.environment());
-        builder.environment().put("RAFTCTL_TLS", "off");
-        builder.environment().put("PATH", Launchers.ROOT + "/raftctl/bin:" + System.getenv("PATH"));
-        Process process = builder.start();
-        String out = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new Ended(process.onExit().join().exitValue(), out, "");
+    private Ended run(String... command) {
+        return Ended.of(Subprocess.of(command)
+                .in(dir)
+                .env(daemons.environment())
+                .env("RAFTCTL_TLS", "off")
+                .env("PATH", Launchers.ROOT + "/raftctl/bin:" + System.getenv("PATH"))
+                .mergeErrors()
+                .run());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.process.ProcessTree;
+import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,13 +36,9 @@ class BusyboxIT {
     private Path tools;
 
     @BeforeEach
-    void installTools() throws Exception {
+    void installTools() {
         needs("busybox");
-        assertThat(new ProcessBuilder("sh", "-c", LINK_TOOLS)
-                        .directory(tools.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
+        Subprocess.of("sh", "-c", LINK_TOOLS).in(tools).succeed();
         environment.put("PATH", tools.toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("XDG_STATE_HOME", dir.toString());
@@ -138,11 +135,11 @@ class BusyboxIT {
         assertThat(refused.err()).contains("this machine lacks setsid");
 
         Files.createLink(tools.resolve("setsid"), tools.resolve("sh"));
-        ProcessBuilder lock = new ProcessBuilder(RAFTCTL, "lock", "job", "--");
-        lock.environment().putAll(environment);
         try (ProcessTree tree = new ProcessTree(dir)) {
-            lock.command().addAll(tree.command(""));
-            Process holder = lock.start();
+            Process holder = Subprocess.of(RAFTCTL, "lock", "job", "--")
+                    .with(tree.command(""))
+                    .env(environment)
+                    .start();
             try {
                 tree.awaitStart();
             } finally {

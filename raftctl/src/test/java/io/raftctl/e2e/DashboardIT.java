@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,8 +137,7 @@ class DashboardIT {
                 tmux.press(key);
             } else {
                 String pid = Long.toString(tmux.program().pid());
-                Process kill = new ProcessBuilder("kill", "-" + signal, pid).start();
-                assertThat(kill.waitFor()).isZero();
+                Subprocess.of("kill", "-" + signal, pid).succeed();
             }
             assertClean(tmux, exit);
         }

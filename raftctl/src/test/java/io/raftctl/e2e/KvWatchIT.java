@@ -8,6 +8,7 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Subprocess;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,32 +45,23 @@ class KvWatchIT {
 
     @AfterEach
     void stopWatches() {
-        started.forEach(KvWatchIT::kill);
-    }
-
-    private static void kill(Process process) {
-        process.destroyForcibly().onExit().join();
+        started.forEach(Subprocess::kill);
     }
 
     /** Starts a watch that appends its output to the file "out". */
-    private Process watch(String options, String... script) throws IOException {
-        List<String> words = new ArrayList<>(List.of(
-                Launchers.ROOT.resolve("raftctl/bin/raftctl").toString(),
-                "kv",
-                "watch",
-                "--timeout=60s"));
-        words.addAll(List.of(options.split(" ", -1)));
+    private Process watch(String options, String... script) {
+        Subprocess watch = Subprocess.of(Launchers.ROOT + "/raftctl/bin/raftctl")
+                .with("kv", "watch", "--timeout=60s")
+                .with(options.split(" ", -1))
+                .in(temp)
+                .env(daemons.environment())
+                .env("odd.name", "kept")
+                .appendOutput(temp.resolve("out"))
+                .errors(temp.resolve("err"));
         if (script.length > 0) {
-            words.addAll(List.of("--", "bash", "-c", String.join("\n", script)));
+            watch.with("--", "bash", "-c", String.join("\n", script));
         }
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .directory(temp.toFile())
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(temp.resolve("out").toFile()))
-                .redirectError(temp.resolve("err").toFile());
-        builder.environment().putAll(daemons.environment());
-        builder.environment().put("odd.name", "kept");
-        started.add(0, builder.start());
+        started.add(0, watch.start());
         return started.get(0);
     }
 
@@ -180,7 +172,7 @@ class KvWatchIT {
                             : ":");
             awaitLines(expected.size() - 1);
             LockSupport.parkNanos(round % 2 == 1 ? 0 : random.nextLong(100_000_000));
-            kill(watch);
+            Subprocess.kill(watch);
         }
         kv("del k/a");
         expected.add("delete k/a");

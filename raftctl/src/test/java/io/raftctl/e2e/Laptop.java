@@ -1,16 +1,20 @@
 package io.raftctl.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.protocol.Endpoint;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
@@ -41,25 +45,22 @@ final class Laptop implements AutoCloseable {
 
     private record Command(Map<String, String> environment, List<String> words) {}
 
+    /** Skips the test if this machine cannot create the namespace. */
+    static void needsNamespace() {
+        Outcome trial =
+                Subprocess.of("sh", "-c", "unshare -rn ip link set lo up").run();
+        assumeTrue(trial.exit() == 0, "needs user namespaces, unshare and ip");
+    }
+
     Laptop(Path socket, String node) throws IOException {
         tunnel = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(socket));
         forward(tunnel, address(node));
-        process = new ProcessBuilder(
-                        "unshare",
-                        "-rn",
-                        "sh",
-                        "-c",
-                        "ip link set lo up && exec \"$@\"",
-                        "sh",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Laptop.class.getName(),
-                        socket.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+        process = Subprocess.of("unshare", "-rn")
+                .with("sh", "-c", "ip link set lo up && exec \"$@\"", "sh")
+                .with(Subprocess.java(Laptop.class, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
+                .with(socket.toString())
+                .errors(Redirect.INHERIT)
                 .start();
         answers = process.inputReader(UTF_8);
         commands = new PrintStream(process.getOutputStream(), true, UTF_8);
@@ -82,7 +83,7 @@ final class Laptop implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        process.destroyForcibly().onExit().join();
+        Subprocess.kill(process);
         tunnel.close();
     }
 

@@ -1,14 +1,14 @@
 package io.raftctl.e2e;
 
 import io.raftctl.cli.Cli;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Runs raftctl for end-to-end tests, either through its launcher script or inside the test JVM. */
 public final class Launchers {
@@ -17,7 +17,11 @@ public final class Launchers {
     private Launchers() {}
 
     /** The exit code and output of a finished command. */
-    public record Ended(int exit, String out, String err) {}
+    public record Ended(int exit, String out, String err) {
+        static Ended of(Outcome outcome) {
+            return new Ended(outcome.exit(), outcome.out(), outcome.err());
+        }
+    }
 
     private static Path root() {
         Path here = Path.of("").toAbsolutePath();
@@ -37,46 +41,24 @@ public final class Launchers {
     /** Runs the raftctl of another checkout. */
     public static Ended raftctl(
             Path checkout, Map<String, String> environment, List<String> words) {
-        ProcessBuilder builder =
-                new ProcessBuilder(checkout.resolve("raftctl/bin/raftctl").toString());
-        builder.command().addAll(words);
-        return run(builder, environment);
+        return run(
+                Subprocess.of(checkout.resolve("raftctl/bin/raftctl").toString())
+                        .with(words),
+                environment);
     }
 
     /** Runs a shell script in a directory. Both launchers are on its PATH. */
     static Ended script(Path directory, Map<String, String> environment, String script) {
         String path = "PATH=$1/raftd/bin:$1/raftctl/bin:$PATH\n";
         return run(
-                new ProcessBuilder("/bin/sh", "-c", path + script, "script", ROOT.toString())
-                        .directory(directory.toFile()),
+                Subprocess.of("/bin/sh", "-c", path + script, "script", ROOT.toString())
+                        .in(directory),
                 environment);
     }
 
-    private static Ended run(ProcessBuilder builder, Map<String, String> environment) {
-        builder.environment().putAll(environment);
-        builder.redirectInput(Path.of("/dev/null").toFile());
-        try {
-            Path out = Files.createTempFile("out", ".txt");
-            Path err = Files.createTempFile("err", ".txt");
-            try {
-                Process process = builder.redirectOutput(out.toFile())
-                        .redirectError(err.toFile())
-                        .start();
-                if (!process.waitFor(60, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                    throw new AssertionError(builder.command() + " is still running after 60 s: "
-                            + Files.readString(out) + Files.readString(err));
-                }
-                return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
-            } finally {
-                Files.delete(out);
-                Files.delete(err);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError("interrupted", e);
-        }
+    private static Ended run(Subprocess program, Map<String, String> environment) {
+        return Ended.of(
+                program.env(environment).noInput().within(Duration.ofMinutes(1)).run());
     }
 
     /** Runs a raftctl command inside this JVM. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.VerbThread;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,22 +82,21 @@ final class LockJobs implements AutoCloseable {
         });
     }
 
-    Process launch(String... words) throws IOException {
+    Process launch(String... words) {
         return execute(Stream.concat(Stream.of(RAFTCTL), Stream.of(words)).toArray(String[]::new));
     }
 
     /** Starts a program, whose output is appended to the file "output". */
-    Process execute(String... command) throws IOException {
+    Process execute(String... command) {
         // Reset the signal handling, because a background build ignores SIGINT and SIGHUP.
-        ProcessBuilder builder = new ProcessBuilder("env", "--default-signal")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve("output").toFile()));
-        builder.command().addAll(List.of(command));
-        builder.environment().clear();
-        builder.environment().putAll(environment());
-        Process process = builder.start();
+        Process process = Subprocess.of("env", "--default-signal")
+                .with(command)
+                .in(directory)
+                .clearEnv()
+                .env(environment())
+                .mergeErrors()
+                .appendOutput(directory.resolve("output"))
+                .start();
         processes.add(process);
         return process;
     }
@@ -106,7 +106,7 @@ final class LockJobs implements AutoCloseable {
     }
 
     /** Sends a signal to the processes. Some of them may have exited already. */
-    void signal(String name, List<ProcessHandle> targets) throws IOException, InterruptedException {
+    void signal(String name, List<ProcessHandle> targets) throws InterruptedException {
         execute(
                         "sh",
                         "-c",

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.cli.Cli;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.testing.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -70,14 +70,14 @@ class PlaygroundIT {
 
     /** Starts a playground in the foreground and waits until it has a leader. */
     private Process foreground() throws IOException {
-        Process process = new ProcessBuilder(
+        Process process = Subprocess.of(
                         Launchers.ROOT.resolve("raftctl/bin/raftctl").toString(),
                         "playground",
                         "--base-port",
                         "auto",
                         "--dir",
                         dir.resolve("p").toString())
-                .redirectError(dir.resolve("err").toFile())
+                .errors(dir.resolve("err"))
                 .start();
         BufferedReader out = new BufferedReader(
                 new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
@@ -119,8 +119,7 @@ class PlaygroundIT {
         Process raftctl = foreground();
         assertThat(states()).containsExactly("running", "running", "running");
         raftctl.destroy();
-        assertThat(raftctl.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(raftctl.exitValue()).isEqualTo(143);
+        assertThat(Subprocess.exitCode(raftctl)).isEqualTo(143);
         assertThat(Files.readString(dir.resolve("err")))
                 .endsWith("Stopped n1\nStopped n2\nStopped n3\n");
         assertThat(states()).containsExactly("stopped", "stopped", "stopped");
@@ -141,8 +140,7 @@ class PlaygroundIT {
         Process raftctl = foreground();
         assertThat(playground("down").out())
                 .isEqualTo("n1, n2 and n3 are stopped; the data is kept\n");
-        assertThat(raftctl.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(raftctl.exitValue()).isZero();
+        assertThat(Subprocess.exitCode(raftctl)).isZero();
         assertThat(playground("down").out()).isEqualTo("unchanged\n");
     }
 

@@ -2,7 +2,6 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftctl.e2e.Launchers.Ended;
 import java.io.IOException;
@@ -66,9 +65,8 @@ class RelayIT {
     final OperatedCluster daemons = new OperatedCluster(SecuredCluster.LONG_ELECTION_TIMEOUT);
 
     @BeforeEach
-    void needsANamespace() throws Exception {
-        Process trial = new ProcessBuilder("sh", "-c", "unshare -rn ip link set lo up").start();
-        assumeTrue(trial.waitFor() == 0, "needs user namespaces, unshare and ip");
+    void needsANamespace() {
+        Laptop.needsNamespace();
     }
 
     private Laptop laptop(ProcessCluster cluster) throws IOException {

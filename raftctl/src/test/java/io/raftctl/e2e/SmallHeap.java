@@ -3,12 +3,12 @@ package io.raftctl.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /** Runs raftctl in a directory with a limited heap. Its output may be of any size. */
 public record SmallHeap(ProcessCluster cluster, Path directory, int heapMiB) {
@@ -18,15 +18,15 @@ public record SmallHeap(ProcessCluster cluster, Path directory, int heapMiB) {
     /** Runs a command, whose words are separated by spaces, and asserts that it succeeds. */
     public Printed run(String command) throws IOException, InterruptedException {
         Path err = directory.resolve("err");
-        ProcessBuilder builder = new ProcessBuilder(Launchers.ROOT + "/raftctl/bin/raftctl")
-                .directory(directory.toFile())
-                .redirectError(err.toFile());
-        builder.command().addAll(List.of(command.split(" ")));
-        builder.environment().putAll(cluster.environment());
-        builder.environment().put("RAFTCTL_JAVA_OPTS", "-Xmx" + heapMiB + "m");
-        builder.environment().put("RAFTCTL_TIMEOUT", ProcessCluster.BOUND.toSeconds() + "s");
         long start = System.nanoTime();
-        Process process = builder.start();
+        Process process = Subprocess.of(Launchers.ROOT + "/raftctl/bin/raftctl")
+                .with(command.split(" "))
+                .in(directory)
+                .env(cluster.environment())
+                .env("RAFTCTL_JAVA_OPTS", "-Xmx" + heapMiB + "m")
+                .env("RAFTCTL_TIMEOUT", ProcessCluster.BOUND.toSeconds() + "s")
+                .errors(err)
+                .start();
         try {
             long lines = countLines(process.getInputStream());
             int exit = process.waitFor();

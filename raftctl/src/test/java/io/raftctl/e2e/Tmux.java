@@ -1,15 +1,8 @@
 package io.raftctl.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
@@ -30,24 +23,12 @@ final class Tmux implements AutoCloseable {
     }
 
     private String run(String... words) {
-        List<String> command = new ArrayList<>();
-        command.addAll(List.of("tmux", "-S", socket.toString(), "-f", "/dev/null"));
-        command.addAll(List.of(words));
-        try {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-            builder.environment().putAll(environment);
-            builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "PS1", "$ "));
-            Process tmux = builder.start();
-            byte[] output = tmux.getInputStream().readAllBytes();
-            assertThat(tmux.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            String text = new String(output, StandardCharsets.UTF_8);
-            assertThat(tmux.exitValue()).as("%s: %s", command, text).isZero();
-            return text;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError("interrupted", e);
-        }
+        return Subprocess.of("tmux", "-S", socket.toString(), "-f", "/dev/null")
+                .with(words)
+                .env(environment)
+                .env(Map.of("LC_ALL", "C.UTF-8", "PS1", "$ "))
+                .mergeErrors()
+                .succeed();
     }
 
     void line(String text) {

@@ -20,6 +20,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -223,20 +224,15 @@ class UndoIT {
         }
     }
 
-    private static void killHalfway(SecuredCluster cluster, RaftdClient client, String... words)
-            throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(
-                                Stream.of(Launchers.ROOT
-                                        .resolve("raftctl/bin/raftctl")
-                                        .toString()),
-                                Stream.of(words))
-                        .toList())
-                .redirectErrorStream(true);
-        builder.environment().putAll(cluster.environment());
-        // A JVM's first handshake is slow beside three nodes under load.
-        builder.environment().put("RAFTCTL_DIAL_TIMEOUT", "20s");
-        builder.environment().put("RAFTCTL_TIMEOUT", "1m");
-        Process undo = builder.start();
+    private static void killHalfway(SecuredCluster cluster, RaftdClient client, String... words) {
+        Process undo = Subprocess.of(Launchers.ROOT + "/raftctl/bin/raftctl")
+                .with(words)
+                .env(cluster.environment())
+                // A JVM's first handshake is slow beside three nodes under load.
+                .env("RAFTCTL_DIAL_TIMEOUT", "20s")
+                .env("RAFTCTL_TIMEOUT", "1m")
+                .mergeErrors()
+                .start();
         try {
             await().atMost(BOUND.multipliedBy(3))
                     .failFast(() -> assertThat(
@@ -249,7 +245,7 @@ class UndoIT {
                     .until(() -> client.list(Keys.prefix("app/100")).items().stream()
                             .anyMatch(item -> item.value().toString().startsWith("old")));
         } finally {
-            undo.destroyForcibly().waitFor();
+            Subprocess.kill(undo);
         }
     }
 

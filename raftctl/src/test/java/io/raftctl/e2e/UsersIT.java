@@ -3,7 +3,6 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.Login;
@@ -179,8 +178,7 @@ class UsersIT {
 
         User root = with(user("root:found"), "RAFTCTL_CACERT", admin.pki() + "/ca.crt");
         expect(root, "kv put a 1 | 0 |");
-        Process trial = new ProcessBuilder("sh", "-c", "unshare -rn ip link set lo up").start();
-        assumeTrue(trial.waitFor() == 0, "needs user namespaces, unshare and ip");
+        Laptop.needsNamespace();
         try (Laptop laptop =
                 new Laptop(directory.resolve("tunnel"), daemons.get("n2").address())) {
             Ended ended = laptop.run(root, "log", "show", "--node", "n3", "--dial-timeout", "20s");

@@ -1,9 +1,11 @@
 package io.raftctl.etcd;
 
+import static io.raftctl.etcd.ClientPrograms.awaitOutput;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.OperatedCluster;
-import java.nio.file.Path;
+import io.raftd.testing.Running;
+import io.raftd.testing.Subprocess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,18 +47,18 @@ class EtcdLibrariesIT {
     @Test
     void jetcdLogsInAndOutlivesTheLeader() throws Exception {
         ProtectedCluster root = ProtectedCluster.start(daemons, "app/");
-        ClientPrograms.Started client = jetcd("JetcdLogin.java", root.endpoints());
-        client.awaitOutput("ready");
+        Running client = jetcd("JetcdLogin.java", root.endpoints());
+        awaitOutput(client, "ready");
         daemons.get(root.awaitLeader()).kill();
         root.look("kv", "put", "app/signal", "go");
         assertThat(client.finish()).isEqualTo("ready\npassed\n");
     }
 
-    private ClientPrograms.Started jetcd(String program, String endpoints) throws Exception {
+    private Running jetcd(String program, String endpoints) throws Exception {
         programs.provide("jetcd.xml");
         programs.provide(program);
         programs.run("mvn", "-B -q -f jetcd.xml");
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return programs.start(java, "-cp target/dependency/* " + program + " " + endpoints);
+        return programs.start(
+                Subprocess.JAVA, "-cp target/dependency/* " + program + " " + endpoints);
     }
 }

@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import static io.raftctl.e2e.ProcessCluster.BOUND;
+import static io.raftctl.etcd.ClientPrograms.awaitOutput;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,11 +9,10 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.OperatedCluster;
-import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.wire.Written;
-import java.io.IOException;
+import io.raftd.testing.Running;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -41,18 +41,18 @@ class EtcdctlIT {
         daemons.awaitHealthy();
     }
 
-    private Started etcdctl(String endpoints, String words) throws IOException {
+    private Running etcdctl(String endpoints, String words) {
         return programs.start(
                 ClientPrograms.ETCDCTL,
                 "--command-timeout=60s --dial-timeout=60s --endpoints=" + endpoints + " " + words);
     }
 
-    private Started etcdctl(String words) throws IOException {
+    private Running etcdctl(String words) {
         return etcdctl(daemons.endpoints(), words);
     }
 
     /** Holds a lock until the standard input is closed. */
-    private Started raftctlLock(String name) throws IOException {
+    private Running raftctlLock(String name) {
         return programs.start(
                 Launchers.ROOT.resolve("raftctl/bin/raftctl").toString(),
                 "-e " + daemons.endpoints() + " lock " + name + " -- sh -c",
@@ -67,48 +67,48 @@ class EtcdctlIT {
                         .hasLineCount(length));
     }
 
-    private static void release(Started raftctl) throws Exception {
+    private static void release(Running raftctl) throws Exception {
         raftctl.process().getOutputStream().close();
         raftctl.finish();
     }
 
     @Test
     void etcdctlAndRaftctlStandInOneQueue() throws Exception {
-        Started first = raftctlLock("a");
-        first.awaitOutput("held");
-        Started second = etcdctl("lock /raftctl/locks/a");
+        Running first = raftctlLock("a");
+        awaitOutput(first, "held");
+        Running second = etcdctl("lock /raftctl/locks/a");
         awaitQueue("a", 2);
-        Started nested = raftctlLock("a/b");
-        nested.awaitOutput("held");
-        Started third = raftctlLock("a");
+        Running nested = raftctlLock("a/b");
+        awaitOutput(nested, "held");
+        Running third = raftctlLock("a");
         awaitQueue("a", 3);
-        Started fourth = etcdctl("lock /raftctl/locks/a");
+        Running fourth = etcdctl("lock /raftctl/locks/a");
         awaitQueue("a", 4);
-        Started nestedWaiter = etcdctl("lock /raftctl/locks/a%2Fb");
+        Running nestedWaiter = etcdctl("lock /raftctl/locks/a%2Fb");
         awaitQueue("a/b", 2);
         assertThat(second.output() + third.output() + fourth.output()).isEmpty();
 
         release(first);
-        second.awaitOutput("/raftctl/locks/a/");
+        awaitOutput(second, "/raftctl/locks/a/");
         assertThat(third.output() + fourth.output()).isEmpty();
         second.process().destroy();
-        third.awaitOutput("held");
+        awaitOutput(third, "held");
         assertThat(fourth.output()).isEmpty();
         release(third);
         // The lock a/b has an older key. That key must not count as a holder of the lock a.
-        fourth.awaitOutput("/raftctl/locks/a/");
+        awaitOutput(fourth, "/raftctl/locks/a/");
 
         assertThat(nestedWaiter.output()).isEmpty();
         release(nested);
-        nestedWaiter.awaitOutput("/raftctl/locks/a%2Fb/");
+        awaitOutput(nestedWaiter, "/raftctl/locks/a%2Fb/");
     }
 
     @Test
     void watchesAndALeaseSurviveThreeLeaderKillsAndACompaction() throws Exception {
         String follower = daemons.get(WATCHED_NODE).address();
-        Started keeper = etcdctl(follower, "lease keep-alive " + putWithLease("kept"));
+        Running keeper = etcdctl(follower, "lease keep-alive " + putWithLease("kept"));
         // The second watch uses n1, which will be killed. That watch must resume.
-        List<Started> watches = List.of(
+        List<Running> watches = List.of(
                 etcdctl(follower, "watch --rev=1 counter"),
                 etcdctl(daemons.get("n1").address(), "watch --rev=1 counter"));
         long count = 0;
@@ -122,8 +122,8 @@ class EtcdctlIT {
                 killed.join();
                 daemons.get(leader).start();
                 daemons.awaitHealthy();
-                for (Started watch : watches) {
-                    watch.awaitOutput("\n" + count + "\n");
+                for (Running watch : watches) {
+                    awaitOutput(watch, "\n" + count + "\n");
                 }
                 etcdctl("compact " + last.getRevision()).finish();
             }
@@ -138,7 +138,7 @@ class EtcdctlIT {
                 .until(() -> daemons.inside("kv", "get", "abandoned").exit() == 7);
         assertThat(daemons.inside("kv", "get", "kept").out()).isEqualTo("yes\n");
         assertThat(keeper.process().isAlive()).isTrue();
-        for (Started watch : watches) {
+        for (Running watch : watches) {
             assertThat(watch.output()).isEqualTo(expected);
         }
     }

@@ -1,5 +1,6 @@
 package io.raftctl.etcd;
 
+import static io.raftctl.etcd.ClientPrograms.awaitOutput;
 import static io.raftctl.etcd.ClientPrograms.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +8,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
-import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Running;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +62,7 @@ class KubernetesIT {
         JsonObject page = list("?limit=2").getAsJsonObject("metadata");
         assertThat(page.get("remainingItemCount").getAsInt()).isEqualTo(1);
         String version = page.get("resourceVersion").getAsString();
-        Started watch = kubectl("get --raw " + MAPS + "?watch=1&resourceVersion=" + version);
+        Running watch = kubectl("get --raw " + MAPS + "?watch=1&resourceVersion=" + version);
 
         Files.writeString(programs.directory().resolve("large"), "x".repeat(1_000_000));
         kubectl("create configmap d --from-file=large").finish();
@@ -76,7 +78,7 @@ class KubernetesIT {
         kubectl("delete configmap b").finish();
         assertThat(kubectl("get configmaps --chunk-size=1 -o name").finish())
                 .isEqualTo("configmap/a\nconfigmap/c\nconfigmap/d\n");
-        watch.awaitOutput("DELETED");
+        awaitOutput(watch, "DELETED");
         assertThat(watch.output().lines().map(line -> line.split("\"", 5)[3]))
                 .containsExactly("ADDED", "MODIFIED", "DELETED");
 
@@ -101,10 +103,10 @@ class KubernetesIT {
     void controllersKeepWorkingThroughTheMoveAndTheWayBack() throws Exception {
         String address = daemons.address(1);
         String aside = daemons.address(2);
-        Started etcd = startEtcd("old", address);
+        Running etcd = startEtcd("old", address);
         startServer(address, "");
         kubectl("create namespace shop").finish();
-        Started controllers = startControllers();
+        Running controllers = startControllers();
         kubectl("create deployment web --image=none").finish();
         scaleTo(2);
         etcdctl(address, "put session alive --lease", grant(address));
@@ -131,7 +133,7 @@ class KubernetesIT {
         Matcher bump = Pattern.compile("etcdutl (.*) DIR").matcher(refused.err());
         assertThat(bump.find()).as(refused.err()).isTrue();
         etcdctl(spare, "snapshot save etcd.db");
-        etcd.kill();
+        Subprocess.killTree(etcd.process());
         programs.run(
                 Path.of(ClientPrograms.ETCD).resolveSibling("etcdutl").toString(),
                 bump.group(1) + " new");
@@ -147,8 +149,8 @@ class KubernetesIT {
         assertThat(controllers.process().isAlive()).isTrue();
     }
 
-    private Started startEtcd(String data, String address) throws Exception {
-        Started etcd = programs.start(
+    private Running startEtcd(String data, String address) throws Exception {
+        Running etcd = programs.start(
                 ClientPrograms.ETCD, """
                 --data-dir=%s --listen-client-urls=http://%2$s --advertise-client-urls=http://%2$s
                 --listen-peer-urls=http://%3$s --initial-advertise-peer-urls=http://%3$s
@@ -167,7 +169,7 @@ class KubernetesIT {
     }
 
     /** A controller manager that holds a leader's lease would exit during the outage. */
-    private Started startControllers() throws IOException {
+    private Running startControllers() throws IOException {
         Files.writeString(programs.directory().resolve("controllers"), """
                 current-context: test
                 contexts: [{name: test, context: {cluster: test, user: test}}]
@@ -223,7 +225,7 @@ class KubernetesIT {
         });
     }
 
-    private Started kubectl(String words) throws IOException {
+    private Running kubectl(String words) {
         return programs.start(
                 BIN.resolve("kubectl").toString(),
                 words + " --kubeconfig=kubeconfig --cache-dir=cache --namespace=shop",
@@ -238,7 +240,7 @@ class KubernetesIT {
     }
 
     private void assertRefused(String words, String reason) throws Exception {
-        Started refused = kubectl(words);
+        Running refused = kubectl(words);
         assertThat(refused.process().waitFor()).isEqualTo(1);
         assertThat(refused.err()).content().contains(reason);
     }

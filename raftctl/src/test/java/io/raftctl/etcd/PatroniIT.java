@@ -6,8 +6,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.OperatedCluster;
-import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.Running;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class PatroniIT {
 
     private final ProtectedCluster root = new ProtectedCluster(daemons);
     private final List<Integer> ports = LoopbackPorts.free(4);
-    private final Map<Integer, Started> patronis = new HashMap<>();
+    private final Map<Integer, Running> patronis = new HashMap<>();
 
     @Test
     void switchoverAndFailoverKeepTheData() throws Exception {
@@ -134,7 +135,7 @@ class PatroniIT {
 
     /** PostgreSQL is not a child of Patroni, so it is found by its pid file. */
     private void kill(int node) throws IOException {
-        requireNonNull(patronis.remove(node)).kill();
+        Subprocess.killTree(requireNonNull(patronis.remove(node)).process());
         Path file = programs.directory().resolve("pg" + node + "/postmaster.pid");
         if (Files.exists(file)) {
             ProcessHandle.of(Long.parseLong(Files.readAllLines(file).get(0))).ifPresent(server -> {
@@ -150,7 +151,7 @@ class PatroniIT {
     void stop() throws Exception {
         for (var patroni : Map.copyOf(patronis).entrySet()) {
             patroni.getValue().process().destroy();
-            patroni.getValue().process().waitFor(BOUND.toSeconds(), TimeUnit.SECONDS);
+            Subprocess.exits(patroni.getValue().process(), BOUND);
             kill(patroni.getKey());
         }
     }

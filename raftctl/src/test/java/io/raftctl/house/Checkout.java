@@ -1,16 +1,17 @@
 package io.raftctl.house;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Running;
+import io.raftd.testing.Subprocess;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A temporary copy of the repository layout and a fake machine, for tests of the launcher scripts.
@@ -23,24 +24,6 @@ final class Checkout {
     final Path root;
     private final Path machine;
     private final Map<String, String> environment = new HashMap<>();
-
-    /** The exit code and output of a program. */
-    record Outcome(int exit, String out, String err) {}
-
-    /** A program that may still be running; its output goes to files. */
-    record Running(Process process, Path out, Path err) {
-        Outcome outcome() throws IOException, InterruptedException {
-            try {
-                assertThat(process.waitFor(60, TimeUnit.SECONDS))
-                        .as("the process exits within 60 s")
-                        .isTrue();
-                return new Outcome(
-                        process.exitValue(), Files.readString(out), Files.readString(err));
-            } finally {
-                process.destroyForcibly();
-            }
-        }
-    }
 
     Checkout(Path machine) throws IOException {
         this.machine = machine;
@@ -109,10 +92,9 @@ final class Checkout {
      * Creates a named pipe. A script that reads from the pipe will block until the test writes to
      * the pipe.
      */
-    Path gate() throws IOException, InterruptedException {
+    Path gate() {
         var gate = machine.resolve("gate");
-        assertThat(new ProcessBuilder("mkfifo", gate.toString()).start().waitFor())
-                .isZero();
+        Subprocess.of("mkfifo", gate.toString()).succeed();
         return gate;
     }
 
@@ -137,28 +119,24 @@ final class Checkout {
     }
 
     /** Starts {@code program} with {@code directory} as its working directory. */
-    Running start(Path directory, Path program, String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of(program.toString()));
-        command.addAll(List.of(arguments));
-        var out = Files.createTempFile(machine, "out", "");
-        var err = Files.createTempFile(machine, "err", "");
-        var builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
-        builder.environment().clear();
-        builder.environment().put("RAFTCTL_NODE_FILES", "/dev/null");
-        builder.environment().put("RAFTCTL_CONFIG", "/dev/null");
-        builder.environment().putAll(environment);
-        return new Running(builder.start(), out, err);
+    Running start(Path directory, Path program, String... arguments) {
+        return Subprocess.of(program.toString())
+                .with(arguments)
+                .in(directory)
+                .clearEnv()
+                .env("RAFTCTL_NODE_FILES", "/dev/null")
+                .env("RAFTCTL_CONFIG", "/dev/null")
+                .env(environment)
+                .noInput()
+                .within(Duration.ofMinutes(1))
+                .capture(machine, "program");
     }
 
-    Running start(String program, String... arguments) throws IOException {
+    Running start(String program, String... arguments) {
         return start(root, root.resolve(program), arguments);
     }
 
-    Outcome run(String program, String... arguments) throws IOException, InterruptedException {
+    Outcome run(String program, String... arguments) {
         return start(program, arguments).outcome();
     }
 

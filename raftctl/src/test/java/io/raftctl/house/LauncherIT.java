@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
-import io.raftctl.house.Checkout.Outcome;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -336,7 +337,7 @@ class LauncherIT {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         var gate = checkout.gate();
         checkout.maven(BUILD.replace("mkdir", "read _ <../gate\nmkdir"));
-        var all = new ArrayList<Checkout.Running>();
+        var all = new ArrayList<Running>();
         for (int i = 0; i < 3; i++) {
             all.add(checkout.start(program, "x"));
         }
@@ -353,7 +354,7 @@ class LauncherIT {
         assertThat(machine.resolve("maven-runs")).hasContent("-B -DskipChecks package");
     }
 
-    private static long waiting(List<Checkout.Running> all) throws IOException {
+    private static long waiting(List<Running> all) throws IOException {
         long waiting = 0;
         for (var running : all) {
             waiting += Files.readString(running.err()).contains("waiting") ? 1 : 0;

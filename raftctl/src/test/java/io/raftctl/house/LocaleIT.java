@@ -2,11 +2,13 @@ package io.raftctl.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.testing.Running;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,21 +93,16 @@ class LocaleIT {
                                 + "/??berpr??fung (1)/Daten has"));
     }
 
-    private List<String> run(String script) throws IOException, InterruptedException {
+    private List<String> run(String script) throws IOException {
         Path file = Files.writeString(temp.resolve("script"), script);
-        Path out = temp.resolve("out");
-        Path err = temp.resolve("err");
-        Process process = new ProcessBuilder("sh", file.toString(), Sources.ROOT.toString())
-                .directory(temp.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
+        Running shell = Subprocess.of("sh", file.toString(), Sources.ROOT.toString())
+                .in(temp)
+                .within(Duration.ofMinutes(5))
+                .capture(temp, "script");
         try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).as(Files.readString(err)).isZero();
+            return shell.finish().lines().toList();
         } finally {
-            process.destroy();
+            shell.process().destroy();
         }
-        return Files.readAllLines(out);
     }
 }

@@ -3,16 +3,16 @@ package io.raftctl.house;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.raftctl.house.Checkout.Outcome;
-import java.io.IOException;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,9 +27,6 @@ class PublicationIT {
 
     private static final String PRINT_JAVA_VERSION =
             ". common/bin/launch.sh; find_java java && echo $major";
-
-    @TempDir
-    private Path temp;
 
     private int java;
 
@@ -64,15 +61,11 @@ class PublicationIT {
         assertThat(run("git", "cat-file", "-t", version.group(1)).out()).isEqualTo("commit\n");
     }
 
-    private Outcome run(String... command) throws IOException, InterruptedException {
-        Path out = temp.resolve("out");
-        Path err = temp.resolve("err");
-        Process process = new ProcessBuilder(command)
-                .directory(Sources.ROOT.toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
-        return new Checkout.Running(process, out, err).outcome();
+    private static Outcome run(String... command) {
+        return Subprocess.of(command)
+                .in(Sources.ROOT)
+                .noInput()
+                .within(Duration.ofMinutes(1))
+                .run();
     }
 }

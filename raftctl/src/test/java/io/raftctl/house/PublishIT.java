@@ -3,6 +3,8 @@ package io.raftctl.house;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,11 +133,11 @@ class PublishIT {
     }
 
     private Path publish(String content) throws Exception {
-        assertThat(start(content).outcome()).isEqualTo(new Checkout.Outcome(0, "", ""));
+        assertThat(start(content).outcome()).isEqualTo(new Outcome(0, "", ""));
         return stage.toRealPath();
     }
 
-    private Checkout.Running start(String content) throws IOException {
+    private Running start(String content) throws IOException {
         var jars = machine.resolve("jars");
         Files.createDirectories(jars);
         var raftctl = Files.writeString(jars.resolve("raftctl-0.1.0.jar"), content);

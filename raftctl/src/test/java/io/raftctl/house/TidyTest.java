@@ -129,6 +129,15 @@ class TidyTest {
     }
 
     @Test
+    void testsStartProgramsThroughSubprocess() {
+        assertThat(SOURCES.all().filter(Source::isTest))
+                .filteredOn(source -> source.lines().stream()
+                        .anyMatch(line -> line.contains("new Process" + "Builder(")))
+                .extracting(source -> source.path().getFileName().toString())
+                .isSubsetOf("Subprocess.java", "DetachIT.java");
+    }
+
+    @Test
     void rootDirectoryHoldsOnlyExpectedEntries() throws IOException {
         try (var entries = Files.list(Sources.ROOT)) {
             assertThat(entries.map(Path::getFileName).map(Path::toString))

@@ -3,6 +3,7 @@ package io.raftctl.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,11 +61,11 @@ record Bash(List<String> prefix) {
     }
 
     /** Starts a script whose output and errors go to {@code log}. */
-    Process start(String script, Path log) throws IOException {
-        return new ProcessBuilder(with("bash", "-euo", "pipefail", "-c", script))
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(log.toFile())
-                .redirectErrorStream(true)
+    Process start(String script, Path log) {
+        return Subprocess.of(with("bash", "-euo", "pipefail", "-c", script))
+                .noInput()
+                .output(log)
+                .mergeErrors()
                 .start();
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.house.Sources;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,19 +71,12 @@ final class ContainerNetwork {
     /**
      * Starts a container with systemd-nspawn. The result ends as the container's process 1 does.
      */
-    Process launch(int number, Path image, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                "unshare",
-                "--mount",
-                SCRIPTS + "/machine",
-                name,
-                "" + number,
-                image.toString(),
-                directory + "/" + number));
-        command.addAll(arguments);
-        Process container = new ProcessBuilder(command)
-                .redirectOutput(Redirect.appendTo(log(number).toFile()))
-                .redirectErrorStream(true)
+    Process launch(int number, Path image, List<String> arguments) {
+        Process container = Subprocess.of("unshare", "--mount", SCRIPTS + "/machine")
+                .with(name, "" + number, image.toString(), directory + "/" + number)
+                .with(arguments)
+                .appendOutput(log(number))
+                .mergeErrors()
                 .start();
         containers.add(container);
         return container;

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class FaultInjectorTest {
                 .orElseThrow();
         Files.writeString(dir.resolve("playground.properties"), "format=1\nports=" + ports + "\n");
         for (LocalNode node : Playground.in(dir).nodes()) {
-            processes.add(new ProcessBuilder(
+            processes.add(Subprocess.of(
                             "sh",
                             "-c",
                             "while :; do sleep 0.05; done",
@@ -62,7 +63,7 @@ class FaultInjectorTest {
 
     @AfterEach
     void stop() {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        processes.forEach(Subprocess::kill);
         cluster.close();
     }
 

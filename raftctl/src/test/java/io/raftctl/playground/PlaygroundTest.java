@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -84,9 +86,7 @@ class PlaygroundTest {
         Duration timeout = Duration.ofMillis(300);
         var settings = new NodeLauncher.Settings(
                 daemon, timeout, extensible, progress -> {}, Map.of(), Set.of());
-        Process reader = new ProcessBuilder("cat")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Process reader = Subprocess.of("cat").output(Redirect.DISCARD).start();
         try (OutputStream data = reader.getOutputStream()) {
             StartDeadline deadline = new StartDeadline(settings, Map.of(n1, reader));
             await().until(deadline::isOver);

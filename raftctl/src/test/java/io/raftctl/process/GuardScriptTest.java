@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -38,7 +40,7 @@ class GuardScriptTest {
     @CsvSource({"signal TERM, 143", "deadline 0 0, 137"})
     void blockedSearchHoldsBackNoSignal(String order, int status) throws Exception {
         Process guard = startGuard();
-        Process command = new ProcessBuilder("setsid", "sleep", "300").start();
+        Process command = Subprocess.of("setsid", "sleep", "300").start();
         try (PrintStream orders = new PrintStream(guard.getOutputStream(), true, UTF_8)) {
             orders.println("started " + command.pid() + " " + command.pid());
             orders.println(order);
@@ -61,9 +63,10 @@ class GuardScriptTest {
         try (InputStream text = GuardProcess.class.getResourceAsStream("guard.sh")) {
             Files.copy(requireNonNull(text), script);
         }
-        ProcessBuilder builder = new ProcessBuilder(
-                "setsid", "sh", script.toString(), UUID.randomUUID().toString(), "60000");
-        builder.environment().put("PATH", directory + ":/usr/bin:/bin");
-        return builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        return Subprocess.of(
+                        "setsid", "sh", script.toString(), UUID.randomUUID().toString(), "60000")
+                .env("PATH", directory + ":/usr/bin:/bin")
+                .errors(Redirect.DISCARD)
+                .start();
     }
 }

@@ -4,6 +4,7 @@ import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -29,7 +30,7 @@ class HostTest {
     void findsPausesAndStopsADetachedProcess() throws Exception {
         needs("ps");
         String mark = "a b " + UUID.randomUUID();
-        Process process = new ProcessBuilder(
+        Process process = Subprocess.of(
                         host.detached(List.of("sh", "-c", "echo up; read _", "--data", mark)))
                 .start();
         long pid = process.pid();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.house.Sources;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,27 +102,26 @@ class ShellsIT {
                         .isEqualTo(typed.getValue());
             }
             type(keys, "exit");
-            assertThat(terminal.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(Subprocess.exits(terminal, Duration.ofMinutes(1))).isTrue();
         } finally {
             terminal.destroyForcibly();
         }
         assertThat(screen).content().doesNotContain("noise");
     }
 
-    private Process terminal(String shell) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("script", "-qec", "exec " + shell, "/dev/null")
-                .directory(directory.resolve("work").toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(screen.toFile());
-        Map<String, String> environment = builder.environment();
-        environment.put("PATH", directory.resolve("bin") + ":" + environment.get("PATH"));
-        environment.put("HOME", directory.toString());
-        environment.put("HISTFILE", "/dev/null");
-        environment.put("CALLS", calls.toString());
-        environment.put("SHELL", "/bin/sh");
-        environment.put("TERM", "vt100");
-        environment.put("LC_ALL", "C.UTF-8");
-        return builder.start();
+    private Process terminal(String shell) {
+        return Subprocess.of("script", "-qec", "exec " + shell, "/dev/null")
+                .in(directory.resolve("work"))
+                .mergeErrors()
+                .output(screen)
+                .env("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"))
+                .env("HOME", directory.toString())
+                .env("HISTFILE", "/dev/null")
+                .env("CALLS", calls.toString())
+                .env("SHELL", "/bin/sh")
+                .env("TERM", "vt100")
+                .env("LC_ALL", "C.UTF-8")
+                .start();
     }
 
     private static void type(OutputStream keys, String line) throws IOException {
@@ -174,12 +172,7 @@ class ShellsIT {
      * Runs a command, checks that it succeeds, and returns its standard output and standard error
      * together.
      */
-    private static String output(String... command) throws Exception {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor())
-                .as("%s: %s", Arrays.toString(command), output)
-                .isZero();
-        return output;
+    private static String output(String... command) {
+        return Subprocess.of(command).mergeErrors().succeed();
     }
 }

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An etcd without keys, whose revision is high enough for {@code raftctl export etcd}. */
@@ -29,7 +29,7 @@ final class EmptyEtcd implements AutoCloseable {
     }
 
     /** Starts etcd twice, because only a restore can raise its revision. */
-    void start() throws IOException {
+    void start() {
         serve("first");
         assertThat(run("etcdctl", "--endpoints " + address + " snapshot save empty.db"))
                 .isZero();
@@ -47,7 +47,7 @@ final class EmptyEtcd implements AutoCloseable {
                 .formatted(data, peerUrl, peerUrl);
     }
 
-    private void serve(String data) throws IOException {
+    private void serve(String data) {
         server = launch(
                 Trials.ETCD,
                 member(data) + " --quota-backend-bytes 8000000000 --listen-peer-urls " + peerUrl
@@ -57,27 +57,26 @@ final class EmptyEtcd implements AutoCloseable {
                 .until(() -> run("etcdctl", "--endpoints " + address + " endpoint health") == 0);
     }
 
-    private int run(String tool, String words) throws IOException {
+    private int run(String tool, String words) {
         return launch(Path.of(Trials.ETCD).resolveSibling(tool).toString(), words)
                 .onExit()
                 .join()
                 .exitValue();
     }
 
-    private Process launch(String program, String words) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(program);
-        builder.command().addAll(List.of(words.split(" ")));
-        return builder.directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve("output").toFile()))
+    private Process launch(String program, String words) {
+        return Subprocess.of(program)
+                .with(words.split(" "))
+                .in(directory)
+                .mergeErrors()
+                .appendOutput(directory.resolve("output"))
                 .start();
     }
 
     @Override
     public void close() {
         if (server != null) {
-            server.destroyForcibly().onExit().join();
+            Subprocess.kill(server);
         }
     }
 }

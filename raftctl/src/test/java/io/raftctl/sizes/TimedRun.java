@@ -3,6 +3,7 @@ package io.raftctl.sizes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,27 +25,17 @@ final class TimedRun {
     private long longestStandstill;
     private String shown = "";
 
-    TimedRun(Path directory, Map<String, String> environment, String line) throws IOException {
+    TimedRun(Path directory, Map<String, String> environment, String line) {
         out = directory.resolve("verb.out");
         err = directory.resolve("verb.err");
         usage = directory.resolve("verb.usage");
-        ProcessBuilder builder = new ProcessBuilder(
-                "/usr/bin/time",
-                "-q",
-                "-f",
-                "%U %S %M",
-                "-o",
-                usage.toString(),
-                "bash",
-                "-o",
-                "pipefail",
-                "-c",
-                line);
-        builder.environment().putAll(environment);
-        process = builder.directory(directory.toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
+        process = Subprocess.of("/usr/bin/time", "-q", "-f", "%U %S %M", "-o", usage.toString())
+                .with("bash", "-o", "pipefail", "-c", line)
+                .in(directory)
+                .env(environment)
+                .noInput()
+                .output(out)
+                .errors(err)
                 .start();
     }
 

@@ -10,6 +10,8 @@ import io.raftctl.offline.SampleSnapshot;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotTransfer;
+import io.raftd.testing.Subprocess;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -50,8 +52,7 @@ class SignalTest {
             await(half);
             assertThat(dir.toFile().list()).hasSize(1);
             process.destroy();
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(process.exitValue()).isEqualTo(143);
+            assertThat(Subprocess.exitCode(process)).isEqualTo(143);
             assertThat(dir).isEmptyDirectory();
         } finally {
             ended.countDown();
@@ -75,14 +76,14 @@ class SignalTest {
             return Answer.of(response);
         });
         Path said = dir.resolve("said");
-        ProcessBuilder install = snapshot("install", "n3").redirectOutput(said.toFile());
-        install.environment().put("RAFTCTL_STDERR_TTY", "1");
-        Process process = install.start();
+        Process process = snapshot("install", "n3")
+                .env("RAFTCTL_STDERR_TTY", "1")
+                .output(said)
+                .start();
         try {
             await(repeated);
             process.destroy();
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(process.exitValue()).isEqualTo(143);
+            assertThat(Subprocess.exitCode(process)).isEqualTo(143);
             assertThat(said)
                     .content()
                     .contains("\r\033[Kraftctl: interrupted; the leader goes on sending")
@@ -92,19 +93,11 @@ class SignalTest {
         }
     }
 
-    private ProcessBuilder snapshot(String verb, String argument) {
-        return new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "-e",
-                        cluster.endpoints(),
-                        "snapshot",
-                        verb,
-                        argument)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    private Subprocess snapshot(String verb, String argument) {
+        return Subprocess.of(Subprocess.java(Main.class))
+                .with("-e", cluster.endpoints(), "snapshot", verb, argument)
+                .mergeErrors()
+                .output(Redirect.DISCARD);
     }
 
     private static void await(CountDownLatch latch) {

@@ -1,10 +1,8 @@
 package io.raftctl.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.raftctl.house.RequiredPrograms;
-import java.io.IOException;
+import io.raftd.testing.Subprocess;
+
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,18 +13,9 @@ public final class ExternalTool {
     /**
      * Runs a command whose words are separated by spaces. Asserts success and returns all output.
      */
-    public static String run(Path directory, String command) throws IOException {
+    public static String run(Path directory, String command) {
         List<String> words = List.of(command.split(" "));
         RequiredPrograms.needs(words.get(0));
-        Process process = new ProcessBuilder(words)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.onExit().join().exitValue())
-                .as("%s: %s", command, output)
-                .isZero();
-        return output;
+        return Subprocess.of(words).in(directory).input("").mergeErrors().succeed();
     }
 }

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftd.testing.Running;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
@@ -23,9 +23,7 @@ final class ClientProgram implements AutoCloseable {
             Launchers.ROOT.resolve("raftctl/src/test/java/io/raftctl/upgrade");
 
     private final String name;
-    private final Process process;
-    private final Path out;
-    private final Path err;
+    private final Running program;
 
     /** Runs a program that needs only what every release offers. */
     ClientProgram(Release library, Class<?> main, Path directory, String... arguments)
@@ -42,23 +40,11 @@ final class ClientProgram implements AutoCloseable {
             throws IOException {
         name = main.getSimpleName() + " with the client of " + library;
         Path classes = compile(compiledFor, main, Files.createTempDirectory(directory, "classes"));
-        out = Files.createTempFile(directory, library.name(), ".out");
-        err = Files.createTempFile(directory, library.name(), ".err");
-        List<String> command = Stream.concat(
-                        Stream.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                classes + ":" + library.classPath(),
-                                main.getName()),
-                        Stream.of(arguments))
-                .toList();
-        process = new ProcessBuilder(command)
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
+        program = Subprocess.of(Subprocess.JAVA, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+                .with("-cp", classes + ":" + library.classPath(), main.getName())
+                .with(arguments)
+                .within(ProcessCluster.BOUND)
+                .capture(directory, library.name());
     }
 
     private static Path compile(Release library, Class<?> main, Path classes) throws IOException {
@@ -78,40 +64,33 @@ final class ClientProgram implements AutoCloseable {
     }
 
     /** Returns the complete lines printed so far. */
-    List<String> lines() throws IOException {
-        String text = Files.readString(out);
+    List<String> lines() {
+        String text = program.output();
         return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     }
 
     /** Waits until the program has printed this many more bytes. Fails if the program exits. */
     void awaitMore(int bytes) throws IOException {
-        long wanted = Files.size(out) + bytes;
+        long wanted = Files.size(program.out()) + bytes;
         await().atMost(ProcessCluster.BOUND).until(() -> {
-            assertThat(process.isAlive())
-                    .as("%s is still running (stderr: %s)", name, stderr())
+            assertThat(program.process().isAlive())
+                    .as("%s is still running (stderr: %s)", name, program.errors())
                     .isTrue();
-            return Files.size(out) >= wanted;
+            return Files.size(program.out()) >= wanted;
         });
     }
 
-    private String stderr() throws IOException {
-        return Files.readString(err);
-    }
-
     /** Asks the program to exit, and returns its output. */
-    List<String> end() throws IOException, InterruptedException {
-        try (var in = process.getOutputStream()) {
+    List<String> end() throws IOException {
+        try (var in = program.process().getOutputStream()) {
             in.write('\n');
         }
-        assertThat(process.waitFor(ProcessCluster.BOUND.toSeconds(), TimeUnit.SECONDS))
-                .as("%s exits in time", name)
-                .isTrue();
-        assertThat(process.exitValue()).as("%s: %s", name, stderr()).isZero();
+        assertThat(program.exitCode()).as("%s: %s", name, program.errors()).isZero();
         return lines();
     }
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        program.close();
     }
 }

@@ -10,7 +10,9 @@ import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -175,9 +177,9 @@ class RestartIT {
             assertThat(second.exit()).isEqualTo(6);
             assertThat(second.err()).contains("is restarting this cluster");
 
-            first.destroyForcibly().waitFor();
+            Subprocess.kill(first);
             next = Files.readAllLines(err).get(0).split("continue with: ", 2)[1];
-            assertThat(shell(next, err).start().waitFor()).isEqualTo(6);
+            assertThat(shell(next, err).run().exit()).isEqualTo(6);
             assertThat(err)
                     .content()
                     .contains("the command of an earlier restart is still running");
@@ -205,19 +207,17 @@ class RestartIT {
     private void finish(String printed) throws Exception {
         hook.on(this::upgrade);
         Path err = directory.resolve("err");
-        int exit = shell(printed, err).start().waitFor();
+        int exit = shell(printed, err).run().exit();
         assertThat(exit).as(Files.readString(err)).isZero();
         checkFinished();
     }
 
-    private ProcessBuilder shell(String line, Path err, String... arguments) {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", line, "sh")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(err.toFile());
-        shell.command().addAll(List.of(arguments));
-        shell.environment().putAll(daemons.environment());
-        shell.environment()
-                .put("PATH", Launchers.ROOT.resolve("raftctl/bin") + ":" + System.getenv("PATH"));
-        return shell;
+    private Subprocess shell(String line, Path err, String... arguments) {
+        return Subprocess.of("sh", "-c", line, "sh")
+                .with(arguments)
+                .env(daemons.environment())
+                .env("PATH", Launchers.ROOT.resolve("raftctl/bin") + ":" + System.getenv("PATH"))
+                .output(Redirect.DISCARD)
+                .errors(err);
     }
 }

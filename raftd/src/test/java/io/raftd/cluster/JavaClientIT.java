@@ -40,6 +40,8 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -154,24 +156,15 @@ class JavaClientIT {
         String page = Files.readString(MANUAL);
         Files.writeString(outside.resolve("Deploy.java"), block(page, "java"));
         Path output = outside.resolve("output");
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        String.join(File.pathSeparator, classPath),
-                        "Deploy.java",
-                        cluster.port("n1").toString())
-                .directory(outside.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            int exit = program.waitFor();
-            assertThat(output).hasContent(block(page, "text"));
-            assertThat(exit).isZero();
-        } finally {
-            program.destroyForcibly();
-        }
+        Outcome program = Subprocess.of(Subprocess.JAVA, "-XX:TieredStopAtLevel=1")
+                .with("-cp", String.join(File.pathSeparator, classPath))
+                .with("Deploy.java", cluster.port("n1").toString())
+                .in(outside)
+                .mergeErrors()
+                .output(output)
+                .run();
+        assertThat(output).hasContent(block(page, "text"));
+        assertThat(program.exit()).isZero();
     }
 
     private static String block(String page, String language) {

@@ -3,6 +3,7 @@ package io.raftd.cluster;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,13 +59,12 @@ final class Strace {
     private static void attached(
             DaemonProcess daemon, Path output, List<String> options, TracedAction action)
             throws Exception {
-        List<String> command = new ArrayList<>(List.of("strace", "-f"));
-        command.addAll(options);
-        command.addAll(List.of("-p", Long.toString(daemon.pid())));
         Files.deleteIfExists(output);
-        Process strace = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
+        Process strace = Subprocess.of("strace", "-f")
+                .with(options)
+                .with("-p", Long.toString(daemon.pid()))
+                .mergeErrors()
+                .output(output)
                 .start();
         try {
             await().atMost(BOUND)

@@ -1,20 +1,19 @@
 package io.raftd.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 
 /**
- * Runs system commands for tests, and checks that the host has the required tools and privileges.
- * If something is missing, the test is skipped and the reason is reported. With
- * {@code -Drequire.root=true}, the test fails instead.
+ * Checks that the host has the tools and privileges that a test requires. If something is missing,
+ * the test is skipped and the reason is reported. With {@code -Drequire.root=true}, the test fails
+ * instead.
  */
 public final class TestHost {
     private TestHost() {}
@@ -36,15 +35,12 @@ public final class TestHost {
     /** Requires that the command exists and succeeds. */
     public static void needs(String... command) {
         try {
-            Process process = start(command);
-            String output = output(process);
-            if (process.waitFor() != 0) {
-                missing(command[0] + " does not work here: " + output);
+            Outcome trial = Subprocess.of(command).mergeErrors().run();
+            if (trial.exit() != 0) {
+                missing(command[0] + " does not work here: " + trial.out());
             }
-        } catch (IOException e) {
+        } catch (UncheckedIOException e) {
             missing(String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -53,22 +49,5 @@ public final class TestHost {
             fail(reason);
         }
         abort(reason);
-    }
-
-    /** Runs a command and asserts that it exits with code 0. */
-    static void run(String... command) throws IOException, InterruptedException {
-        Process process = start(command);
-        String output = output(process);
-        assertThat(process.waitFor())
-                .as("%s: %s", Arrays.toString(command), output)
-                .isZero();
-    }
-
-    private static String output(Process process) throws IOException {
-        return new String(process.getInputStream().readAllBytes(), UTF_8);
-    }
-
-    private static Process start(String... command) throws IOException {
-        return new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
     }
 }

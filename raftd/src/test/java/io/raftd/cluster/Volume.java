@@ -2,9 +2,9 @@ package io.raftd.cluster;
 
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,29 +39,28 @@ public final class Volume implements AutoCloseable {
     }
 
     /** Creates and mounts an empty ext4 image. */
-    static Volume ext4(Path mountPoint) throws IOException, InterruptedException {
+    static Volume ext4(Path mountPoint) throws IOException {
         Volume volume = new Volume(mountPoint);
-        TestHost.run("truncate", "-s", BYTES, volume.image.toString());
-        TestHost.run("mkfs.ext4", "-q", "-F", volume.image.toString());
+        Subprocess.of("truncate", "-s", BYTES, volume.image.toString()).succeed();
+        Subprocess.of("mkfs.ext4", "-q", "-F", volume.image.toString()).succeed();
         volume.mountImage();
         return volume;
     }
 
     /** Mounts a tmpfs of the given size. */
-    public static Volume tmpfs(Path mountPoint, long bytes)
-            throws IOException, InterruptedException {
+    public static Volume tmpfs(Path mountPoint, long bytes) throws IOException {
         Volume volume = new Volume(mountPoint);
         volume.mount("-t", "tmpfs", "-o", "size=" + bytes, "tmpfs");
         return volume;
     }
 
-    private void mountImage() throws IOException, InterruptedException {
+    private void mountImage() {
         mount("-t", "ext4", "-o", OPTIONS, image.toString());
     }
 
-    private void mount(String kind, String type, String dashO, String options, String what)
-            throws IOException, InterruptedException {
-        TestHost.run("mount", kind, type, dashO, options, what, mountPoint.toString());
+    private void mount(String kind, String type, String dashO, String options, String what) {
+        Subprocess.of("mount", kind, type, dashO, options, what, mountPoint.toString())
+                .succeed();
         mounted = true;
     }
 
@@ -87,7 +86,7 @@ public final class Volume implements AutoCloseable {
     }
 
     /** Remounts the volume from the copy made by {@link #freeze}. The volume must not be in use. */
-    void revert() throws IOException, InterruptedException {
+    void revert() throws IOException {
         unmount();
         Files.move(copy, image, StandardCopyOption.REPLACE_EXISTING);
         mountImage();
@@ -113,30 +112,25 @@ public final class Volume implements AutoCloseable {
     }
 
     /** Changes the size of a tmpfs. */
-    public void resize(long bytes) throws IOException, InterruptedException {
-        TestHost.run("mount", "-o", "remount,size=" + bytes, mountPoint.toString());
+    public void resize(long bytes) {
+        Subprocess.of("mount", "-o", "remount,size=" + bytes, mountPoint.toString())
+                .succeed();
     }
 
     private Path filler() {
         return mountPoint.resolve("filler");
     }
 
-    private void unmount() throws IOException, InterruptedException {
-        TestHost.run("umount", mountPoint.toString());
+    private void unmount() {
+        Subprocess.of("umount", mountPoint.toString()).succeed();
         mounted = false;
     }
 
     /** Unmounts the volume. The image file is kept for debugging. */
     @Override
     public void close() {
-        try {
-            if (mounted) {
-                unmount();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
+        if (mounted) {
+            unmount();
         }
     }
 }

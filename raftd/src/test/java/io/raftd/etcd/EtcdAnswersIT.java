@@ -8,6 +8,7 @@ import io.raftd.etcd.wire.StatusResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
+import io.raftd.testing.Subprocess;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,7 +149,7 @@ class EtcdAnswersIT {
     private EtcdTestClient etcd() throws Exception {
         Endpoint clients = freeAddress();
         String peers = "http://" + freeAddress();
-        Process etcd = new ProcessBuilder(
+        Process etcd = Subprocess.of(
                         System.getProperty("etcd.binary", "etcd"),
                         "--data-dir=" + directory.resolve("etcd"),
                         "--unsafe-no-fsync",
@@ -159,10 +160,10 @@ class EtcdAnswersIT {
                         "--listen-peer-urls=" + peers,
                         "--initial-advertise-peer-urls=" + peers,
                         "--initial-cluster=default=" + peers)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("etcd.log").toFile())
+                .mergeErrors()
+                .output(directory.resolve("etcd.log"))
                 .start();
-        started.add(() -> etcd.destroyForcibly().waitFor());
+        started.add(() -> Subprocess.kill(etcd));
         return connect(clients);
     }
 

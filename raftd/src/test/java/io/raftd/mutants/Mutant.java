@@ -1,5 +1,8 @@
 package io.raftd.mutants;
 
+import io.raftd.testing.Outcome;
+import io.raftd.testing.Subprocess;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -67,7 +70,7 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
      * the name. {@code -Dmutants.since=COMMIT} selects those that have changed since, or whose
      * files or named tests have.
      */
-    public static List<Mutant> selected() throws IOException, InterruptedException {
+    public static List<Mutant> selected() {
         String prefix = System.getProperty("mutant", "");
         if (!prefix.isEmpty()
                 && git("ls-files", "-co", "*/" + DIRECTORY + "/" + prefix + "*").isEmpty()) {
@@ -85,17 +88,12 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
                 .toList();
     }
 
-    private static List<String> git(String... words) throws IOException, InterruptedException {
-        List<String> command = Stream.concat(Stream.of("git"), Stream.of(words)).toList();
-        Process git = new ProcessBuilder(command)
-                .directory(TOP.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (git.waitFor() != 0) {
-            throw new IllegalArgumentException(String.join(" ", command) + ": " + output);
+    private static List<String> git(String... words) {
+        Outcome git = Subprocess.of("git").with(words).in(TOP).mergeErrors().run();
+        if (git.exit() != 0) {
+            throw new IllegalArgumentException("git " + String.join(" ", words) + ": " + git.out());
         }
-        return output.lines().toList();
+        return git.out().lines().toList();
     }
 
     /** Returns whether one of the files is this mutant, a source that it changes, or its test. */

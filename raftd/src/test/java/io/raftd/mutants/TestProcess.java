@@ -1,5 +1,6 @@
 package io.raftd.mutants;
 
+import io.raftd.testing.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -50,19 +50,17 @@ public final class TestProcess implements AutoCloseable {
     }
 
     private Process start() throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-ea",
-                "-XX:+UseSerialGC",
-                "-XX:ActiveProcessorCount=1",
-                "-Xmx1g",
-                "-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")),
-                "--enable-native-access=ALL-UNNAMED"));
-        command.addAll(flags);
-        command.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), TestWorker.class.getName()));
-        return new ProcessBuilder(command)
-                .redirectError(home.resolve("errors.txt").toFile())
+        return Subprocess.of(
+                        Subprocess.JAVA,
+                        "-ea",
+                        "-XX:+UseSerialGC",
+                        "-XX:ActiveProcessorCount=1",
+                        "-Xmx1g")
+                .with("-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")))
+                .with("--enable-native-access=ALL-UNNAMED")
+                .with(flags)
+                .with("-cp", System.getProperty("java.class.path"), TestWorker.class.getName())
+                .errors(home.resolve("errors.txt"))
                 .start();
     }
 
@@ -116,8 +114,7 @@ public final class TestProcess implements AutoCloseable {
     @Override
     public void close() {
         if (process != null) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().onExit().join();
+            Subprocess.killTree(process);
             process = null;
         }
     }

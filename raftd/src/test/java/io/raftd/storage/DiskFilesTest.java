@@ -22,7 +22,9 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.OwnerOnly;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -313,17 +315,13 @@ class DiskFilesTest {
         return ProcessHandle.current().pid();
     }
 
-    private String fromAnotherProcess() throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(
-                        java,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Opener.class.getName(),
-                        temp.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        return new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+    private String fromAnotherProcess() {
+        return Subprocess.of(Subprocess.java(Opener.class))
+                .with(temp.toString())
+                .errors(Redirect.INHERIT)
+                .run()
+                .out()
+                .strip();
     }
 
     /** Opens a directory in a separate process and prints the outcome. */

@@ -2,7 +2,8 @@ package io.raftd.sim.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.raftd.testing.Subprocess;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,19 +25,29 @@ class SimulationTraceTest {
      * Runs seeds 1 to {@code seeds} on two JVMs. Checks that the trace hashes match, and returns
      * the hashes.
      */
-    static List<String> traces(int seeds) throws IOException, InterruptedException {
-        List<String> one = new ChildJvm("-XX:+UseParallelGC").run(TracePrinter.class, seeds);
-        List<String> other = new ChildJvm(
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UnlockExperimentalVMOptions",
-                        "-XX:hashCode=2",
-                        "-Duser.language=tr",
-                        "-Duser.country=TR",
-                        "-Duser.timezone=Asia/Kathmandu",
-                        "-Dfile.encoding=ISO-8859-1")
-                .run(TracePrinter.class, seeds);
+    static List<String> traces(int seeds) {
+        List<String> one = printed(seeds, "-ea", "-XX:+UseParallelGC");
+        List<String> other = printed(
+                seeds,
+                "-ea",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockExperimentalVMOptions",
+                "-XX:hashCode=2",
+                "-Duser.language=tr",
+                "-Duser.country=TR",
+                "-Duser.timezone=Asia/Kathmandu",
+                "-Dfile.encoding=ISO-8859-1");
         assertThat(other).isEqualTo(one);
         return one;
+    }
+
+    private static List<String> printed(int seeds, String... flags) {
+        return Subprocess.of(Subprocess.java(TracePrinter.class, flags))
+                .with(Integer.toString(seeds))
+                .errors(Redirect.INHERIT)
+                .succeed()
+                .lines()
+                .toList();
     }
 }

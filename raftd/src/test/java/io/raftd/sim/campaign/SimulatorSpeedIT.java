@@ -2,6 +2,8 @@ package io.raftd.sim.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.testing.Subprocess;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,14 @@ class SimulatorSpeedIT {
 
     @Test
     void reportsTheSpeed() throws Exception {
-        String line = new ChildJvm().pinned().run(SimulatorSpeed.class, 5, 60).get(0);
+        String line = Subprocess.of("taskset", "-c", "0")
+                .with(Subprocess.java(SimulatorSpeed.class, "-ea"))
+                .with("5", "60")
+                .errors(Redirect.INHERIT)
+                .succeed()
+                .lines()
+                .toList()
+                .get(0);
         String[] perSecond = line.split(" ", -1);
         GateReport.section("2-speed", """
                 ## Speed
