@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.fixture.DaemonProcess;
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +46,7 @@ class NameCacheIT {
     @Test
     void cacheTimeIsSetBeforeFirstLookup() throws Exception {
         String address = "localhost:" + DaemonProcess.freePort();
-        Outcome probe = Subprocess.of(
+        Ended probe = Subprocess.of(
                         Subprocess.java(Probe.class, "--add-exports=java.base/sun.net=ALL-UNNAMED"))
                 .with("--id=n1", "--listen=" + address, "--data=" + directory.resolve("data"))
                 .with("--bootstrap=n1=" + address)

@@ -36,9 +36,9 @@ public record Running(List<String> command, Process process, Path out, Path err,
     }
 
     /** Waits for the exit. After the limit, it fails and kills the process. */
-    public Outcome outcome() {
+    public Ended outcome() {
         try {
-            return new Outcome(exitCode(), output(), errors());
+            return new Ended(exitCode(), output(), errors());
         } finally {
             close();
         }

@@ -159,7 +159,7 @@ public final class Subprocess {
     }
 
     /** Runs the program to its end, and collects the streams that were not redirected. */
-    public Outcome run() {
+    public Ended run() {
         return complete(Running::outcome);
     }
 

@@ -15,14 +15,14 @@ class SubprocessTest {
 
     @Test
     void collectsTheStreamsApartOrTogether() {
-        assertThat(failing.run()).isEqualTo(new Outcome(3, "one\n", "two\n"));
-        assertThat(failing.mergeErrors().run()).isEqualTo(new Outcome(3, "one\ntwo\n", ""));
+        assertThat(failing.run()).isEqualTo(new Ended(3, "one\n", "two\n"));
+        assertThat(failing.mergeErrors().run()).isEqualTo(new Ended(3, "one\ntwo\n", ""));
     }
 
     @Test
     void keepsARedirection(@TempDir Path directory) {
         Path file = directory.resolve("err");
-        assertThat(failing.errors(file).run()).isEqualTo(new Outcome(3, "one\n", ""));
+        assertThat(failing.errors(file).run()).isEqualTo(new Ended(3, "one\n", ""));
         assertThat(file).hasContent("two");
     }
 

@@ -3,7 +3,7 @@ package io.raftd.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
@@ -107,7 +107,7 @@ class OpenSslComparisonTest {
         Files.writeString(directory.resolve("tls.crt"), Pem.encode(chain.presented));
         String command = "openssl verify -no-CApath -no-CAstore -partial_chain -CAfile ca.crt"
                 + " -untrusted tls.crt -purpose ssl" + chain.side + " tls.crt";
-        Outcome openssl;
+        Ended openssl;
         try {
             openssl = Subprocess.of(command.split(" "))
                     .in(directory)

@@ -3,8 +3,8 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.Ended;
 import io.raftd.text.Deed;
 import java.io.IOException;
 import java.util.ArrayList;

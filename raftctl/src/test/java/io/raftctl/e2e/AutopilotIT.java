@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.cluster.ConcurrentClients;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.house.RequiredPrograms;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,13 +42,13 @@ class BackupAndBundleIT {
 
     /** Runs a program in the test's directory. The result's {@code out} includes stderr. */
     private Ended run(String... command) {
-        return Ended.of(Subprocess.of(command)
+        return Subprocess.of(command)
                 .in(dir)
                 .env(daemons.environment())
                 .env("RAFTCTL_TLS", "off")
                 .env("PATH", Launchers.ROOT + "/raftctl/bin:" + System.getenv("PATH"))
                 .mergeErrors()
-                .run());
+                .run();
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.raftctl.e2e;
 import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.process.ProcessTree;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;

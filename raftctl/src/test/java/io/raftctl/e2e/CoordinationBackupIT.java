@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,11 @@ import static io.raftd.fixture.DaemonProcess.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.process.Host;
 import io.raftd.cluster.TestHost;
 import io.raftd.cluster.Volume;
+import io.raftd.testing.Ended;
+import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -95,9 +96,7 @@ class DetachIT extends ScriptedNode {
         List<String> command = new ArrayList<>(List.of("env", "--default-signal"));
         command.addAll(List.of((node + " --config - --detach").split(" ")));
         command.set(2, Launchers.ROOT + "/raftd/bin/raftd");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(dir.toFile());
-        builder.environment().putAll(environment);
-        Process launcher = builder.start();
+        Process launcher = Subprocess.of(command).in(dir).env(environment).start();
         await().atMost(SOON)
                 .until(() -> launcher.children()
                         .anyMatch(child -> child.info().command().orElse("").endsWith("java")));

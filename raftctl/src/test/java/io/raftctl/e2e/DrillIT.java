@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

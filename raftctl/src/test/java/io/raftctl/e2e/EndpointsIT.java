@@ -2,7 +2,7 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

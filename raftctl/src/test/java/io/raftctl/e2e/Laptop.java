@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.protocol.Endpoint;
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -47,8 +46,7 @@ final class Laptop implements AutoCloseable {
 
     /** Skips the test if this machine cannot create the namespace. */
     static void needsNamespace() {
-        Outcome trial =
-                Subprocess.of("sh", "-c", "unshare -rn ip link set lo up").run();
+        Ended trial = Subprocess.of("sh", "-c", "unshare -rn ip link set lo up").run();
         assumeTrue(trial.exit() == 0, "needs user namespaces, unshare and ip");
     }
 

@@ -1,11 +1,11 @@
 package io.raftctl.e2e;
 
 import io.raftctl.cli.Cli;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
+import io.raftd.testing.Ended;
 
 import java.util.List;
 import java.util.Map;

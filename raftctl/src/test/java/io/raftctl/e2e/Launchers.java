@@ -1,7 +1,7 @@
 package io.raftctl.e2e;
 
 import io.raftctl.cli.Cli;
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 
 import java.nio.file.Files;
@@ -15,13 +15,6 @@ public final class Launchers {
     public static final Path ROOT = root();
 
     private Launchers() {}
-
-    /** The exit code and output of a finished command. */
-    public record Ended(int exit, String out, String err) {
-        static Ended of(Outcome outcome) {
-            return new Ended(outcome.exit(), outcome.out(), outcome.err());
-        }
-    }
 
     private static Path root() {
         Path here = Path.of("").toAbsolutePath();
@@ -57,8 +50,7 @@ public final class Launchers {
     }
 
     private static Ended run(Subprocess program, Map<String, String> environment) {
-        return Ended.of(
-                program.env(environment).noInput().within(Duration.ofMinutes(1)).run());
+        return program.env(environment).noInput().within(Duration.ofMinutes(1)).run();
     }
 
     /** Runs a raftctl command inside this JVM. */

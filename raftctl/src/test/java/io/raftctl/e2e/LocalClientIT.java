@@ -3,10 +3,10 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.tls.OpenSslPki;
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

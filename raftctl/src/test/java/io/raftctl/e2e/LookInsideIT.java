@@ -2,10 +2,10 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.RaftdClient;
+import io.raftd.testing.Ended;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

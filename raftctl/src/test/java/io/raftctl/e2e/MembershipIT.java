@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.StreamSupport;

@@ -2,8 +2,8 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -7,7 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.cli.Cli;
-import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.raftd.testing.Ended;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,7 +134,7 @@ class PointInTimeIT {
         assertThat(save("at.snap", "--at", third.get("createdAt").getAsString()).get("createdAt"))
                 .isEqualTo(third.get("createdAt"));
 
-        Launchers.Ended early = cluster.ctl("snapshot", "save", file("early.snap"), "--at", "-1d");
+        Ended early = cluster.ctl("snapshot", "save", file("early.snap"), "--at", "-1d");
         assertThat(early.exit()).isEqualTo(7);
         assertThat(early.err()).contains("out of reach", "--before 2");
         assertThat(temp.resolve("early.snap")).doesNotExist();
@@ -196,7 +197,7 @@ class PointInTimeIT {
         assertThat(cluster.inside(restore).out()).isEqualTo("unchanged\n");
         assertThat(cluster.inside(restore).err()).contains("'app/token'");
 
-        Launchers.Ended listed = cluster.ctl("snapshot", "list", backups + "/");
+        Ended listed = cluster.ctl("snapshot", "list", backups + "/");
         assertThat(listed.exit()).isEqualTo(9);
         assertThat(listed.out())
                 .containsPattern("z.snap .* damaged")

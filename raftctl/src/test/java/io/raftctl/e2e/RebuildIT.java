@@ -3,8 +3,8 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

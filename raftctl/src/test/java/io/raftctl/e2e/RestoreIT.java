@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import io.raftd.client.ClusterClient;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -157,7 +158,7 @@ class RestoreIT {
             damaged.write('!');
         }
         long revision = scan(cluster).get(0).get("revision").getAsLong();
-        Launchers.Ended ended = cluster.ctl("snapshot", "restore", file, "--yes");
+        Ended ended = cluster.ctl("snapshot", "restore", file, "--yes");
         assertThat(ended.exit()).isEqualTo(9);
         assertThat(scan(cluster).get(0).get("revision").getAsLong()).isEqualTo(revision);
     }

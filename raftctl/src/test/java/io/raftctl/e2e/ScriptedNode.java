@@ -4,9 +4,9 @@ import static io.raftd.fixture.DaemonProcess.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.process.Host;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ class SnapshotVerbsIT {
     @TempDir
     Path temp;
 
-    private static JsonObject json(Launchers.Ended ended) {
+    private static JsonObject json(Ended ended) {
         return JsonParser.parseString(ended.out()).getAsJsonObject();
     }
 
@@ -59,7 +60,7 @@ class SnapshotVerbsIT {
                     .isEqualTo(saved);
 
             cluster.get("n2").kill();
-            Launchers.Ended stopped = cluster.succeed(
+            Ended stopped = cluster.succeed(
                     "snapshot", "list", "--data-dir", cluster.get("n2").data().toString());
             assertThat(stopped.out()).contains("n2 ");
 

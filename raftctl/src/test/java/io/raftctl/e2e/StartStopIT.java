@@ -2,10 +2,10 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.cluster.TestHost;
 import io.raftd.storage.file.DirectoryLock;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

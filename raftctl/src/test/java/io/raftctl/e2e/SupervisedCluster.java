@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.ClientOptions;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
+import io.raftd.testing.Ended;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.tls.ExternalTool;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.api.HeldLock;
@@ -19,6 +18,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Scan;
+import io.raftd.testing.Ended;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;

@@ -3,9 +3,9 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.Ended;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;

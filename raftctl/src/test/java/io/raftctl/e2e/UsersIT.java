@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.client.Login;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

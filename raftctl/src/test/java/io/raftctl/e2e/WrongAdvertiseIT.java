@@ -2,9 +2,9 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.Ended;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

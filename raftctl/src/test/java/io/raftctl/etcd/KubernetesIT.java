@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.raftctl.house;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class ArchivesIT {
 
     @Test
     void rootTrainsInANetworkOfItsOwn() throws Exception {
-        Outcome trial =
+        Ended trial =
                 Subprocess.of("sh", "-c", "unshare --net ip link set lo up").run();
         assumeTrue(trial.exit() == 0, "needs root, unshare and ip");
         checkout.tool("unshare", "PATH='" + System.getenv("PATH") + "' exec unshare \"$@\"");
@@ -152,12 +152,12 @@ class ArchivesIT {
 
     private Path createForAllUsers() throws Exception {
         assertThat(checkout.run("common/bin/cache", machine + "/cache/raftd"))
-                .isEqualTo(new Outcome(0, "", ""));
+                .isEqualTo(new Ended(0, "", ""));
         return Path.of(checkout.run(DAEMON).out().strip().substring(FLAG.length()));
     }
 
     private void assertUserCreatesArchives() throws Exception {
-        Outcome first = checkout.run(CTL);
+        Ended first = checkout.run(CTL);
         assertThat(first.out()).isNotEmpty().doesNotContain(FLAG);
         assertThat(first.err()).isEmpty();
         assertThat(cache).doesNotExist();

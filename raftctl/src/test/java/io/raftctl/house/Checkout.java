@@ -1,6 +1,6 @@
 package io.raftctl.house;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
 
@@ -136,7 +136,7 @@ final class Checkout {
         return start(root, root.resolve(program), arguments);
     }
 
-    Outcome run(String program, String... arguments) {
+    Ended run(String program, String... arguments) {
         return start(program, arguments).outcome();
     }
 

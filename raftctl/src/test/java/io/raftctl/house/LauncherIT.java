@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +91,7 @@ class LauncherIT {
         checkout.java("jvm/a", "17", "echo $$; exit 42");
         var running = checkout.start(DAEMON);
         var outcome = running.outcome();
-        assertThat(outcome).isEqualTo(new Outcome(42, running.process().pid() + "\n", ""));
+        assertThat(outcome).isEqualTo(new Ended(42, running.process().pid() + "\n", ""));
     }
 
     @ParameterizedTest
@@ -307,7 +307,7 @@ class LauncherIT {
             var outcome = checkout.start(
                             checkout.root, Path.of("/bin/sh"), "-c", program + " <&- >&- 2>&-")
                     .outcome();
-            assertThat(outcome).isEqualTo(new Outcome(0, "", ""));
+            assertThat(outcome).isEqualTo(new Ended(0, "", ""));
             assertThat(machine.resolve("streams")).hasContent("/dev/null /dev/null /dev/null");
         }
     }
@@ -411,16 +411,16 @@ class LauncherIT {
     @Test
     void tabCompletionNeverStartsBuild() throws Exception {
         checkout.maven(BUILD);
-        assertThat(checkout.run(CTL, "__complete", "members")).isEqualTo(new Outcome(0, "", ""));
+        assertThat(checkout.run(CTL, "__complete", "members")).isEqualTo(new Ended(0, "", ""));
         checkout.java("jvm/a", "17", PRINT_ARGS);
-        assertThat(checkout.run(CTL, "__complete", "members")).isEqualTo(new Outcome(0, "", ""));
+        assertThat(checkout.run(CTL, "__complete", "members")).isEqualTo(new Ended(0, "", ""));
         assertThat(machine.resolve("maven-runs")).doesNotExist();
         checkout.built();
         assertThat(checkout.run(CTL, "__complete", "members").out())
                 .endsWith("io.raftctl.Main\n__complete\nmembers\n");
     }
 
-    private void assertRefused(Outcome outcome, String... reasons) {
+    private void assertRefused(Ended outcome, String... reasons) {
         assertThat(outcome.exit()).isEqualTo(2);
         assertThat(outcome.out()).isEmpty();
         assertThat(outcome.err())

@@ -3,7 +3,7 @@ package io.raftctl.house;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class PublicationIT {
 
     @BeforeEach
     void findJava() throws Exception {
-        Outcome asked =
+        Ended asked =
                 run("sh", "-c", "program=test root=$PWD operator_flags=; " + PRINT_JAVA_VERSION);
         java = Integer.parseInt(asked.out().strip());
     }
@@ -61,7 +61,7 @@ class PublicationIT {
         assertThat(run("git", "cat-file", "-t", version.group(1)).out()).isEqualTo("commit\n");
     }
 
-    private static Outcome run(String... command) {
+    private static Ended run(String... command) {
         return Subprocess.of(command)
                 .in(Sources.ROOT)
                 .noInput()

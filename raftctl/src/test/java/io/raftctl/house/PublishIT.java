@@ -3,7 +3,7 @@ package io.raftctl.house;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,7 +133,7 @@ class PublishIT {
     }
 
     private Path publish(String content) throws Exception {
-        assertThat(start(content).outcome()).isEqualTo(new Outcome(0, "", ""));
+        assertThat(start(content).outcome()).isEqualTo(new Ended(0, "", ""));
         return stage.toRealPath();
     }
 

@@ -134,7 +134,7 @@ class TidyTest {
                 .filteredOn(source -> source.lines().stream()
                         .anyMatch(line -> line.contains("new Process" + "Builder(")))
                 .extracting(source -> source.path().getFileName().toString())
-                .isSubsetOf("Subprocess.java", "DetachIT.java");
+                .isSubsetOf("Subprocess.java");
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.OperatedCluster;
+import io.raftd.testing.Ended;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class MixedLockIT {
         for (String leader : List.of("n1", "n3")) {
             daemons.look("leader", "transfer", leader);
             for (String verb : List.of("lock a", "elect a", "once a --per 1h")) {
-                Launchers.Ended ended = daemons.inside((verb + " -- true").split(" "));
+                Ended ended = daemons.inside((verb + " -- true").split(" "));
                 assertThat(ended.err()).contains("n3 must be upgraded first");
                 assertThat(ended.exit()).isEqualTo(125);
             }

@@ -3,8 +3,8 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.Cli;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
+import io.raftd.testing.Ended;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

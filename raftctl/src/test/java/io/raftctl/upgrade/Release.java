@@ -1,9 +1,9 @@
 package io.raftctl.upgrade;
 
 import io.raftctl.e2e.Launchers;
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.fixture.Releases;
+import io.raftd.testing.Ended;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.fixture.LiveNode;
+import io.raftd.testing.Ended;
 import io.raftd.testing.TestRun;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
-import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.testing.Ended;
 
 import java.util.ArrayList;
 import java.util.List;

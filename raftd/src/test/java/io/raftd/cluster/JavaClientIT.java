@@ -40,7 +40,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Welcome;
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.File;
 import java.io.IOException;
@@ -156,7 +156,7 @@ class JavaClientIT {
         String page = Files.readString(MANUAL);
         Files.writeString(outside.resolve("Deploy.java"), block(page, "java"));
         Path output = outside.resolve("output");
-        Outcome program = Subprocess.of(Subprocess.JAVA, "-XX:TieredStopAtLevel=1")
+        Ended program = Subprocess.of(Subprocess.JAVA, "-XX:TieredStopAtLevel=1")
                 .with("-cp", String.join(File.pathSeparator, classPath))
                 .with("Deploy.java", cluster.port("n1").toString())
                 .in(outside)

@@ -3,7 +3,7 @@ package io.raftd.cluster;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ public final class TestHost {
     /** Requires that the command exists and succeeds. */
     public static void needs(String... command) {
         try {
-            Outcome trial = Subprocess.of(command).mergeErrors().run();
+            Ended trial = Subprocess.of(command).mergeErrors().run();
             if (trial.exit() != 0) {
                 missing(command[0] + " does not work here: " + trial.out());
             }

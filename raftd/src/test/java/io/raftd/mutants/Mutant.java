@@ -1,6 +1,6 @@
 package io.raftd.mutants;
 
-import io.raftd.testing.Outcome;
+import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 
 import java.io.IOException;
@@ -89,7 +89,7 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
     }
 
     private static List<String> git(String... words) {
-        Outcome git = Subprocess.of("git").with(words).in(TOP).mergeErrors().run();
+        Ended git = Subprocess.of("git").with(words).in(TOP).mergeErrors().run();
         if (git.exit() != 0) {
             throw new IllegalArgumentException("git " + String.join(" ", words) + ": " + git.out());
         }

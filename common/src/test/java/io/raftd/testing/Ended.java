@@ -1,4 +1,4 @@
 package io.raftd.testing;
 
 /** The exit code and the output of a {@link Subprocess}. */
-public record Outcome(int exit, String out, String err) {}
+public record Ended(int exit, String out, String err) {}
