@@ -305,6 +305,8 @@
           <configuration>
             <!-- These tests mostly wait for their child processes. -->
             <forkCount>${test.forks}</forkCount>
+            <!-- The manual's examples take longest, and so must not come last. -->
+            <runOrder>alphabetical</runOrder>
             <groups>${process.tags}</groups>
             <argLine>@{argLine} ${test.jvm.flags} ${process.jvm.compilers}</argLine>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>

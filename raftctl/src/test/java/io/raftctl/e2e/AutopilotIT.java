@@ -132,6 +132,7 @@ class AutopilotIT {
     }
 
     @Test
+    @Tag("gate")
     void withAMajorityWipedTheDoctorLeadsToRecovery() throws IOException {
         cluster.found(3);
         cluster.wipe("n1");

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -190,6 +191,7 @@ class KvWatchIT {
     }
 
     @Test
+    @Tag("gate")
     void seesEveryChangeThroughLeaderKillsAndCompaction() throws IOException {
         daemons.bootstrap(3);
         Process watch = watch("--initial");

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ class OwnCertificatesIT {
     }
 
     @Test
+    @Tag("gate")
     void kubeadmLayoutMovesOverUnchanged() throws IOException {
         OpenSslPki pki = new OpenSslPki(directory, OpenSslPki.RSA);
         String usage = "keyUsage=critical,digitalSignature,keyEncipherment";
@@ -146,6 +148,7 @@ class OwnCertificatesIT {
     }
 
     @Test
+    @Tag("gate")
     void separateCasStaySeparate() throws IOException {
         OpenSslPki pki = new OpenSslPki(directory, OpenSslPki.EC);
         pki.ca("peers");

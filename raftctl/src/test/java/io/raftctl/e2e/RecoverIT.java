@@ -163,6 +163,7 @@ class RecoverIT {
      * and n2 rejoins with an empty directory.
      */
     @Test
+    @Tag("gate")
     void choosesSurvivorWithNewestLog() throws IOException {
         daemons.bootstrap(5);
         daemons.awaitHealthy();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -153,6 +154,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("gate")
     void withTlsACallKeepsItsCallersRightsAndName() throws IOException {
         SecuredCluster admin = SecuredCluster.start(daemons, directory);
         admin.tls("client", "web", "--role", "writer", "--prefix", "web/");

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -151,6 +152,7 @@ class SnapshotIT {
     }
 
     @Test
+    @Tag("gate")
     void killDuringSnapshotLosesNoData() {
         daemons.bootstrap(1);
         large.write(MANY / 2);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class TlsLifecycleIT {
     private Path directory;
 
     @Test
+    @Tag("gate")
     void noWriteFailsDuringMigrationRenewalAndRotation() throws IOException {
         daemons.bootstrap(3);
         daemons.awaitHealthy();

@@ -119,6 +119,7 @@ class UndoIT {
     }
 
     @Test
+    @Tag("gate")
     void bringsBackADeletionThatIsLargerThanTheHistoryOfAReplay() {
         daemons.bootstrap(1, node -> node.setVariable("RAFTD_JAVA_OPTS", "-Xmx512m"));
         daemons.awaitHealthy();

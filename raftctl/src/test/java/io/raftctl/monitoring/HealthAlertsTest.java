@@ -150,7 +150,7 @@ class HealthAlertsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("monitoring")
     void reasonMakesAnAlertFire(Reason.Code reason) throws IOException {
         for (Fault fault : faults(reason)) {
             Nodes nodes = new Nodes();

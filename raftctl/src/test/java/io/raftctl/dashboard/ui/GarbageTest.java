@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestFactory;
  * Feeds malformed and extreme data to the dashboard, and draws every view at many sizes. Drawing
  * must never throw an exception, and must never put a control character on the screen.
  */
-@Tag("slow")
+@Tag("gate")
 class GarbageTest {
     private static final String NASTY = "\u001b[2J\u0007日本語\u0301\u202e\t\n\ud800\u0000😀\\";
     private static final int[] WIDTHS = {1, 2, 7, 59, 60, 79, 80, 120, 200};
