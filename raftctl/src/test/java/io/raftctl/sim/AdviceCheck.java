@@ -10,9 +10,9 @@ import com.google.gson.JsonObject;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.sim.SeededRandom;
-import io.raftd.sim.SimFiles;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Violation;
+import io.raftd.sim.files.FreeSpace;
 import io.raftd.text.Deed;
 import java.util.List;
 import java.util.Locale;
@@ -175,7 +175,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                     node.kill();
                     start(node);
                 }
-                case FREE_DISK -> node.files().setFree(SimFiles.AMPLE_SPACE);
+                case FREE_DISK -> node.files().space().setFree(FreeSpace.AMPLE);
                 case MEND_DISK -> {
                     node.hangDisk(false);
                     node.resetDisk();
@@ -229,7 +229,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 && node.isTooSmallFor(node.lastStatus().machine().size().bytes())) {
             node.heap(null);
         }
-        node.files().setFree(SimFiles.AMPLE_SPACE);
+        node.files().space().setFree(FreeSpace.AMPLE);
         if (node.damage().isDamaged()
                 && raftctl.run("wait", "leader", "--timeout", "3s").exit() == 0) {
             rebuildLog(node);

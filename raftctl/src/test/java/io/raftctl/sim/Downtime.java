@@ -235,7 +235,7 @@ final class Downtime {
     /** A node refuses entries for a while before it raises its alarm. */
     private static boolean lacksRoom(SimNode node, SimNode leader) {
         long commit = status(leader).log().commitIndex();
-        return node.files().isFull()
+        return node.files().space().isFull()
                 && status(node).log().lastIndex() <= commit
                 && commit < status(leader).log().lastIndex();
     }

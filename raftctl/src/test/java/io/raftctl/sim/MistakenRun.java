@@ -359,7 +359,7 @@ final class MistakenRun {
     }
 
     private void deleteDirectory(SimNode node) {
-        node.files().image().keySet().forEach(node.files()::vanish);
+        node.files().image().keySet().forEach(node.files()::remove);
         troubles.changed();
         mend();
     }

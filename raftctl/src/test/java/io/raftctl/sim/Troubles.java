@@ -8,9 +8,9 @@ import io.raftd.node.StateBudget;
 import io.raftd.raft.model.Event;
 import io.raftd.sim.DiskFaults;
 import io.raftd.sim.SeededRandom;
-import io.raftd.sim.SimFiles;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
+import io.raftd.sim.files.FreeSpace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -148,7 +148,7 @@ final class Troubles {
             case HUNG_DISK -> node.hangDisk(true);
             case SLOW_DISK ->
                 node.slowDisk(random.pick(List.of(50, 300, 1000, 5000)) * MILLISECOND, () -> {});
-            case FULL_DISK -> node.files().setFree(0);
+            case FULL_DISK -> node.files().space().setFree(0);
             case WIPE -> startEmpty(node);
             case DAMAGE -> damage(node);
             case NEW_ADDRESS -> moveAway(random.withProbability(0.2) ? running() : List.of(node));
@@ -175,7 +175,7 @@ final class Troubles {
             mendLinks(List.of(node));
             node.hangDisk(false);
             node.resetDisk();
-            node.files().setFree(SimFiles.AMPLE_SPACE);
+            node.files().space().setFree(FreeSpace.AMPLE);
             if (node.hasSmallHeap() || !node.commandLine().advertised().equals(node.address())) {
                 node.heap(null);
                 advertise(node, null);
@@ -282,7 +282,7 @@ final class Troubles {
     private void damage(SimNode node) {
         if (node.status() != null
                 && node.status().state() == MemberState.MEMBER
-                && !node.files().isFull()) {
+                && !node.files().space().isFull()) {
             DiskFaults.rot(node, random);
         }
     }

@@ -98,7 +98,7 @@ record Truth(Simulator world, Troubles troubles) {
                 && !node.isDiskHung()
                 && !isSlow(node)
                 && !hasLostFiles(node)
-                && !node.files().isFull()
+                && !node.files().space().isFull()
                 && !node.hasSmallHeap()
                 && !node.damage().isWithoutLog();
     }

@@ -3,7 +3,7 @@ package io.raftd.assembly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

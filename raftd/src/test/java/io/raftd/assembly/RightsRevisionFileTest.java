@@ -2,7 +2,7 @@ package io.raftd.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.file.DataFiles;
 import java.io.IOException;
 import java.util.HashSet;
@@ -24,12 +24,14 @@ class RightsRevisionFileTest {
         directory.fsyncDirectory("");
         Random random = new Random(1);
         Set<Long> found = new HashSet<>();
-        directory.watch((operation, file) -> List.of(
-                        directory.killed(),
-                        directory.powerLost(),
-                        directory.powerLost(random),
-                        directory.powerLostAfter(0))
-                .forEach(left -> found.add(open(left).read())));
+        directory
+                .faults()
+                .watch((operation, file) -> List.of(
+                                directory.killed(),
+                                directory.powerLost(),
+                                directory.powerLost(random),
+                                directory.powerLostAfter(0))
+                        .forEach(left -> found.add(open(left).read())));
 
         open(directory).save(1234);
 

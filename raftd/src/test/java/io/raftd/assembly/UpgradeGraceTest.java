@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.StateSize;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -8,7 +8,7 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.history.History;
 import io.raftd.kv.mvcc.KeyView;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;

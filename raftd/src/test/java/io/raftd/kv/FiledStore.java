@@ -15,7 +15,7 @@ import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Entry;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;

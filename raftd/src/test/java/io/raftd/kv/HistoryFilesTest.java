@@ -19,8 +19,9 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.raft.model.Entry;
-import io.raftd.storage.CrashableFiles;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class HistoryFilesTest extends HistoryModel {
         for (boolean crashed = true; crashed; crashes++) {
             CrashableFiles disk = before.killed();
             byte[] newest = first;
-            disk.crashAt(crashes + 1);
+            disk.faults().crashAt(crashes + 1);
             try {
                 FiledStore running = new FiledStore(disk).load(first);
                 running.store.loadedAt(level);
@@ -187,8 +188,8 @@ class HistoryFilesTest extends HistoryModel {
         List<String> fsynced = new ArrayList<>();
         List<Runnable> flushes = new ArrayList<>();
         node.directory.flushingOn(flushes::add);
-        node.disk.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
+        node.disk.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC) {
                 fsynced.add(file);
             }
         });
@@ -279,16 +280,16 @@ class HistoryFilesTest extends HistoryModel {
     @Test
     void historyGivesWayWhenTheDiskFills() {
         node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 64 << 10, Long.MAX_VALUE));
-        node.disk.limit(1 << 20);
+        node.disk.space().limit(1 << 20);
         start(true);
         write(1500);
         node.finishJobs();
         assertThat(node.disk.used()).isBetween(150L << 10, 200L << 10);
-        node.disk.limit(0);
+        node.disk.space().limit(0);
         write(500);
         assertThat(node.store.keys().history().heapBytes()).isLessThan(FiledStore.BUFFER);
         assertThat(node.warnings).singleElement().asString().contains("cannot write the history");
-        node.disk.limit(1 << 20);
+        node.disk.space().limit(1 << 20);
         node.store.checkFiles();
         node.finishJobs();
         write(200);

@@ -3,7 +3,7 @@ package io.raftd.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.MvccCommand;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;

@@ -18,7 +18,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -16,7 +16,7 @@ import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.EntryType;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import java.io.IOException;
 import org.assertj.core.api.Assertions;
@@ -166,7 +166,7 @@ class HistoryPolicyTest {
     void smallDiskShortensTheHistory(int usable) {
         level = usable;
         maxState = 1024 * MIB;
-        disk.limit(8 * MIB);
+        disk.space().limit(8 * MIB);
         write(3 * MINUTE, 50_000);
         assertThat(disk.used()).isBetween(MIB * 3 / 4, MIB * 3 / 2);
         assertThat(isShort()).isTrue();
@@ -199,11 +199,11 @@ class HistoryPolicyTest {
     @Test
     void warningEndsOnceTheDiskHasRoom() {
         level = 4;
-        disk.limit(8 * MIB);
+        disk.space().limit(8 * MIB);
         write(MINUTE, 50_000);
         assertThat(isShort()).isTrue();
 
-        disk.limit(1024 * MIB);
+        disk.space().limit(1024 * MIB);
         store.checkFiles();
         assertThat(isShort()).isFalse();
     }
@@ -211,7 +211,7 @@ class HistoryPolicyTest {
     @Test
     void leaderWithASmallDiskTrimsByTimeAlone() {
         level = 4;
-        disk.limit(8 * MIB);
+        disk.space().limit(8 * MIB);
         long oldest = totals().oldest();
         write(9 * MINUTE, 10_000);
         assertThat(reachMs()).isLessThan(2 * MINUTE);

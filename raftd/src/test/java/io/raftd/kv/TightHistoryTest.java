@@ -3,7 +3,7 @@ package io.raftd.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.Item;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ class TightHistoryTest {
         Run shrunkTo(long room) {
             for (int i = 0; i < 30; i++) {
                 node.finishJobs();
-                node.disk.limit(Math.max(room, node.disk.used()));
+                node.disk.space().limit(Math.max(room, node.disk.used()));
                 node.store.checkFiles();
             }
             node.finishJobs();
@@ -76,7 +76,7 @@ class TightHistoryTest {
         /** Goes on with a follower that has received the snapshot. */
         Run sentTo(long room) throws IOException {
             FiledStore follower = new FiledStore(new CrashableFiles());
-            follower.disk.limit(room);
+            follower.disk.space().limit(room);
             sendTo(follower);
             follower.directory.receiver().markReceived(index);
             node = restart(follower.disk.powerLost(), snapshot);
@@ -154,7 +154,7 @@ class TightHistoryTest {
     @MethodSource("disks")
     void smallReceiverGetsItsWholeAllowance(Load load, int room) throws IOException {
         Run run = new Run(5, load).sentTo(room);
-        run.node.disk.limit(room);
+        run.node.disk.space().limit(room);
         long allowance = run.node.directory.share().allowance();
 
         assertThat(run.reach()).isGreaterThanOrEqualTo(allowance);
@@ -166,10 +166,10 @@ class TightHistoryTest {
     void excerptThatHasNoRoomBesideTheOldHistoryIsSavedAfterIt() throws IOException {
         Run run = new Run(5, Load.OVERWRITES);
         FiledStore follower = new Run(5, Load.OVERWRITES).shrunkTo(500_000).node;
-        follower.disk.limit(follower.disk.used() + 3 * FiledStore.FILE + 1000);
+        follower.disk.space().limit(follower.disk.used() + 3 * FiledStore.FILE + 1000);
 
         run.sendTo(follower);
-        follower.disk.limit(follower.disk.used() - 2 * FiledStore.FILE);
+        follower.disk.space().limit(follower.disk.used() - 2 * FiledStore.FILE);
         follower.directory.receiver().markReceived(run.index);
         run.node = follower.load(run.snapshot);
 
@@ -182,7 +182,9 @@ class TightHistoryTest {
         Run run = new Run(5, load);
         CrashableFiles disk = run.node.disk;
         List<CrashableFiles> crashes = new ArrayList<>();
-        disk.watch((operation, file) -> crashes.addAll(List.of(disk.killed(), disk.powerLost())));
+        disk.faults()
+                .watch((operation, file) ->
+                        crashes.addAll(List.of(disk.killed(), disk.powerLost())));
         int withExcerpt = 0;
         for (long room = 2_000_000; room > 200_000; room -= room / 100) {
             run.shrunkTo(room);
@@ -211,7 +213,7 @@ class TightHistoryTest {
     void leaderThatThinsDuringATransferPassesOnWhatItKeeps(int room, int after) throws IOException {
         Run run = new Run(5, Load.MIXED);
         FiledStore follower = new FiledStore(new CrashableFiles());
-        follower.disk.limit(room);
+        follower.disk.space().limit(room);
         follower.directory.write(0, ByteBuffer.allocate(250_000));
         run.sendTo(follower, sent -> run.shrunkTo(sent > after ? 100_000 : 100_000_000));
         long oldest = run.oldest();
@@ -251,7 +253,7 @@ class TightHistoryTest {
         Run run = new Run(5, Load.MIXED);
         run.random.setSeed(seed);
         for (int i = 0; i < 150; i++) {
-            run.node.disk.limit(Math.max(150_000, run.node.disk.used() + 30_000));
+            run.node.disk.space().limit(Math.max(150_000, run.node.disk.used() + 30_000));
             run.node.store.checkFiles();
             if (run.random.nextBoolean()) {
                 run.put("k" + run.random.nextInt(150), run.random.nextInt(1500));

@@ -6,7 +6,7 @@ import io.raftd.kv.KeyValueStore;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Settings;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;

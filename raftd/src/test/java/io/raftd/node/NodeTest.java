@@ -28,7 +28,8 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
@@ -194,8 +195,8 @@ class NodeTest {
     @Case("S41")
     @Test
     void diskFailureIsRethrownOnEventLoop() {
-        files.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
+        files.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC) {
                 throw new IOException("Input/output error");
             }
         });
@@ -209,7 +210,7 @@ class NodeTest {
     @Case("S42")
     @Test
     void refusesCommandsWhileDiskIsFull() {
-        files.limit(files.used());
+        files.space().limit(files.used());
         for (int i = 0; i < 100 && !node.status().alarms().full(); i++) {
             assertThat(propose(900)).isTrue();
             turn();
@@ -221,7 +222,7 @@ class NodeTest {
         increment();
         turn();
         assertThat(answers).last().isEqualTo(Reason.NO_SPACE);
-        files.limit(Long.MAX_VALUE);
+        files.space().limit(Long.MAX_VALUE);
         now += SECOND / 5;
         turn();
         runDiskJobs();

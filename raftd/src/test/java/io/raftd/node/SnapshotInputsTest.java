@@ -19,7 +19,8 @@ import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
@@ -438,7 +439,7 @@ class SnapshotInputsTest {
 
     @Test
     void burstIsAcceptedOnlyAsFarAsTheDiskHasRoom() {
-        files.limit(files.used() + 400_000);
+        files.space().limit(files.used() + 400_000);
         write(1);
         Answers<StateMachine.Result> answers = new Answers<>();
         for (int i = 0; i < 8; i++) {
@@ -448,7 +449,7 @@ class SnapshotInputsTest {
         assertThat(answers.values).hasSize(3);
         assertThat(answers.refusals).hasSize(5).allMatch(r -> r.reason() == Reason.NO_SPACE);
         assertThat(node.status().alarms().full()).isTrue();
-        files.limit(1 << 30);
+        files.space().limit(1 << 30);
         now += SECOND / 5;
         settle();
         assertThat(node.status().alarms().full()).isFalse();
@@ -457,7 +458,7 @@ class SnapshotInputsTest {
     @Test
     void snapshotLeavesTheRoomOfAcceptedWrites() {
         write(500_000);
-        files.limit(files.used() + 800_000);
+        files.space().limit(files.used() + 800_000);
         Answers<Snapshot> snapshot = take(Long.MAX_VALUE);
         Answers<StateMachine.Result> accepted = new Answers<>();
         node.offer(new Input.Propose(put(500_000), accepted));
@@ -487,7 +488,7 @@ class SnapshotInputsTest {
 
     @Test
     void smallDiskGetsEarlySnapshotsThatFreeItsLog() throws IOException {
-        files.limit(2_000_000);
+        files.space().limit(2_000_000);
         for (int i = 0; i < 100; i++) {
             prune();
             assertThat(propose(200_000).values).as("write %d", i).hasSize(1);
@@ -499,7 +500,7 @@ class SnapshotInputsTest {
     void fullDiskIsNoAlarmWhileTheArchiveGivesWay() throws IOException {
         store(ArchivedFiles.segment(7, 8), 2_000_000);
         opened.storage().survey().measure(files);
-        files.limit(files.used());
+        files.space().limit(files.used());
         write(1000);
         assertThat(propose(100_000).refusal().reason()).isEqualTo(Reason.BUSY);
         assertThat(node.status().alarms().full()).isFalse();
@@ -514,7 +515,7 @@ class SnapshotInputsTest {
     void fullDiskIsAnAlarmIfTheArchiveFailsToGiveWay() throws IOException {
         store(ArchivedFiles.segment(7, 8), 2_000_000);
         opened.storage().survey().measure(files);
-        files.limit(files.used());
+        files.space().limit(files.used());
         write(1000);
         write(100_000);
         now += DiskPressure.GRACE;
@@ -526,12 +527,12 @@ class SnapshotInputsTest {
     void entriesLeaveTheRoomOfASnapshotInProgress() throws IOException {
         write(500_000);
         turn();
-        files.limit(files.used() + 900_000);
+        files.space().limit(files.used() + 900_000);
         prune();
         opened.storage().idle();
         List<Boolean> accepted = new ArrayList<>();
-        files.watch((operation, file) -> {
-            if (operation.equals("create") && file.endsWith(".snap.tmp")) {
+        files.faults().watch((operation, file) -> {
+            if (operation == Operation.CREATE && file.endsWith(".snap.tmp")) {
                 accepted.add(opened.storage().reserve(0, 500_000));
             }
         });
@@ -547,13 +548,13 @@ class SnapshotInputsTest {
         read(pinned, 0, 1);
         write(1);
         taken();
-        files.limit(66 << 20);
+        files.space().limit(66 << 20);
         prune();
         settle();
         assertThat(files.list("damaged")).hasSize(1);
         assertThat(files.list("snapshots")).hasSize(2);
 
-        files.limit(65 << 20);
+        files.space().limit(65 << 20);
         prune();
         settle();
         assertThat(files.list("damaged")).isEmpty();

@@ -57,7 +57,7 @@ import io.raftd.server.admin.StatusReport;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.archive.ArchiveDirectory;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -90,7 +90,7 @@ class BootstrapScenarioTest {
         Simulator world = Simulator.operated(SimPlan.calm(1, 3), 3, 0, 200);
         world.run(5 * SECOND);
         SimNode full = world.node("n3");
-        full.files().setFree(0);
+        full.files().space().setFree(0);
         full.prioritize(0);
         world.run(5 * SECOND);
         for (SimNode node : world.nodes().subList(0, 2)) {

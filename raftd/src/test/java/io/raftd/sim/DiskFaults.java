@@ -5,7 +5,9 @@ import static io.raftd.sim.SimPlan.SECOND;
 
 import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
-import io.raftd.sim.SimFiles.Operation;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.FreeSpace;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.offline.StartPreview;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,9 +43,9 @@ public final class DiskFaults {
 
     static void full(FaultInstance fault) {
         SimNode node = fault.victim();
-        node.files().setFree(fault.random().exponential(10_000), fault::tookEffect);
+        node.files().space().setFree(fault.random().exponential(10_000), fault::tookEffect);
         fault.undo(() -> {
-            node.files().setFree(SimFiles.AMPLE_SPACE);
+            node.files().space().setFree(FreeSpace.AMPLE);
             node.startIfDown();
         });
     }
@@ -62,9 +64,9 @@ public final class DiskFaults {
 
     private static void failing(FaultInstance fault, Set<Operation> operations) {
         SimNode node = fault.victim();
-        node.files().fail(operations, fault::tookEffect);
+        node.files().faults().fail(operations, fault::tookEffect);
         fault.undo(() -> {
-            node.files().fail(Set.of(), () -> {});
+            node.files().faults().fail(Set.of(), () -> {});
             node.startIfDown();
         });
     }
@@ -144,8 +146,8 @@ public final class DiskFaults {
         SimNode node = fault.victim();
         NodeStatus status = node.status();
         if (!isMember(node)
-                || node.files().isFailing()
-                || node.files().isFull()
+                || node.files().faults().isFailing()
+                || node.files().space().isFull()
                 || !fault.world().canDoWithout(Objects.requireNonNull(status))) {
             return;
         }
@@ -165,8 +167,8 @@ public final class DiskFaults {
 
     static void rottenSnapshot(FaultInstance fault) {
         SimNode node = fault.victim();
-        SimFiles files = node.files();
-        if (!isMember(node) || files.isFailing()) {
+        CrashableFiles files = node.files();
+        if (!isMember(node) || files.faults().isFailing()) {
             return;
         }
         node.losePower();
@@ -181,9 +183,9 @@ public final class DiskFaults {
         if (canFallBack(files)) {
             fault.tookEffect();
             fault.world().coordination().history().excuse();
-            files.killAfter(fault.random().below(24));
+            files.faults().killAfter(fault.random().below(24));
             node.startIfDown();
-            files.cancelCrash();
+            files.faults().cancelKill();
             if (fault.random().withProbability(0.5)) {
                 node.losePower();
             }
@@ -194,7 +196,7 @@ public final class DiskFaults {
         fault.undo(node::startIfDown);
     }
 
-    private static boolean canFallBack(SimFiles files) {
+    private static boolean canFallBack(CrashableFiles files) {
         try {
             return StartPreview.mendsAll(files);
         } catch (IOException e) {
@@ -228,7 +230,7 @@ public final class DiskFaults {
             if (file.matches(".*[.](log|snap)|hardstate|commit") && random.withProbability(share)) {
                 node.note("loses " + file);
                 if (random.withProbability(0.5)) {
-                    node.files().vanish(file);
+                    node.files().remove(file);
                 } else {
                     node.files().cut(file, random.pick(List.of(0.0, 0.5, 0.999)));
                 }
@@ -256,7 +258,7 @@ public final class DiskFaults {
         final SortedMap<String, byte[]> files;
         private final SegmentExtent log;
 
-        Image(SimFiles disk) {
+        Image(CrashableFiles disk) {
             files = disk.image();
             log = SegmentExtent.of(disk);
         }
@@ -302,7 +304,7 @@ public final class DiskFaults {
 
     private static void damage(FaultInstance fault, Damage damage) {
         SimNode node = fault.victim();
-        if (!isMember(node) || node.files().isFailing()) {
+        if (!isMember(node) || node.files().faults().isFailing()) {
             return;
         }
         node.losePower();

@@ -19,9 +19,11 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.sim.CrashPoints.Kind;
-import io.raftd.sim.CrashPoints.Point;
-import io.raftd.sim.SimFiles.Operation;
+import io.raftd.sim.files.CrashPoints.Kind;
+import io.raftd.sim.files.CrashPoints.Point;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.FreeSpace;
+import io.raftd.sim.files.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +49,7 @@ class DiskScenarioTest {
         long last = lastIndex(lagging);
         assertThat(appliedIndex(leader)).isEqualTo(lastIndex(leader)).isGreaterThan(last + 20);
 
-        leader.files().fail(Set.of(Operation.READ), () -> {});
+        leader.files().faults().fail(Set.of(Operation.READ), () -> {});
         cluster.network().heal();
         ReplicaId failing = replica(leader);
         List<Message> sent = cluster.watch(m -> m instanceof AppendEntries a
@@ -58,7 +60,7 @@ class DiskScenarioTest {
         assertThat(sent).isEmpty();
         assertThat(lastIndex(lagging)).isEqualTo(last);
 
-        leader.files().fail(Set.of(), () -> {});
+        leader.files().faults().fail(Set.of(), () -> {});
         leader.startIfDown();
         cluster.world().settle();
         cluster.world().agree();
@@ -89,8 +91,8 @@ class DiskScenarioTest {
     void failedFsyncIsNotRetried() {
         Scenario cluster = Scenario.of(1);
         SimNode node = cluster.leader();
-        SimFiles files = node.files();
-        files.fail(Set.of(Operation.FSYNC), () -> files.fail(Set.of(), () -> {}));
+        CrashableFiles files = node.files();
+        files.faults().fail(Set.of(Operation.FSYNC), () -> files.faults().fail(Set.of(), () -> {}));
         CapturedReply<Result> write = cluster.put(node, "k");
         cluster.await("the node stops", SECOND, () -> !node.isUp());
         assertThat(write.isAnswered()).isFalse();
@@ -105,14 +107,14 @@ class DiskScenarioTest {
         SimNode node = cluster.leader();
         cluster.write();
         long acknowledged = lastIndex(node);
-        node.files().failFsyncs(true);
+        node.files().faults().failFsyncs(true);
         CapturedReply<Result> write = cluster.put(node, "k");
         cluster.await("the node stops", SECOND, () -> !node.isUp());
         assertThat(write.isAnswered()).isFalse();
 
         cluster.run(10 * ELECTION_TIMEOUT);
         assertThat(node.isUp()).isFalse();
-        node.files().failFsyncs(false);
+        node.files().faults().failFsyncs(false);
         node.startIfDown();
         cluster.world().settle();
         assertThat(lastIndex(node)).isGreaterThan(acknowledged);
@@ -127,10 +129,10 @@ class DiskScenarioTest {
         SimNode node = cluster.leader();
         for (int i = 0; i < 10; i++) {
             cluster.write();
-            node.files().failFsyncs(true);
+            node.files().faults().failFsyncs(true);
             cluster.put(node, "k" + i);
             cluster.await("the node stops", SECOND, () -> !node.isUp());
-            node.files().failFsyncs(false);
+            node.files().faults().failFsyncs(false);
             node.startIfDown();
             cluster.world().settle();
             cluster.write();
@@ -153,7 +155,7 @@ class DiskScenarioTest {
         assertThat(refused.refusal()).isEqualTo(Reason.NO_SPACE);
         assertThat(read.value()).isNotNull();
 
-        node.files().setFree(SimFiles.AMPLE_SPACE);
+        node.files().space().setFree(FreeSpace.AMPLE);
         cluster.await(
                 "the full-disk alarm clears",
                 SECOND,
@@ -171,7 +173,7 @@ class DiskScenarioTest {
         Scenario cluster = Scenario.of(3);
         SimNode full = cluster.followers().get(0);
         SimNode other = cluster.followers().get(1);
-        full.files().setFree(0);
+        full.files().space().setFree(0);
         cluster.await("the disk is full", 100 * SECOND, () -> {
             cluster.write();
             return status(full).alarms().full();
@@ -190,7 +192,7 @@ class DiskScenarioTest {
         assertThat(status(full).alarms().full()).isTrue();
 
         other.startIfDown();
-        full.files().setFree(SimFiles.AMPLE_SPACE);
+        full.files().space().setFree(FreeSpace.AMPLE);
         cluster.world().settle();
         cluster.world().agree();
         assertThat(lastIndex(full)).isEqualTo(lastIndex(cluster.leader()));
@@ -198,7 +200,7 @@ class DiskScenarioTest {
 
     /** Writes to the leader until its disk has no space for new entries. */
     private static void fill(Scenario cluster, SimNode leader) {
-        leader.files().setFree(0);
+        leader.files().space().setFree(0);
         List<CapturedReply<Result>> writes = new ArrayList<>();
         cluster.await("the disk is full", 100 * SECOND, () -> {
             if (writes.isEmpty() || writes.get(writes.size() - 1).isAnswered()) {
@@ -227,7 +229,7 @@ class DiskScenarioTest {
         assertThat(full.isUp()).isTrue();
         assertThat(status(full).alarms().full()).isTrue();
 
-        full.files().setFree(SimFiles.AMPLE_SPACE);
+        full.files().space().setFree(FreeSpace.AMPLE);
         cluster.world().settle();
         cluster.world().agree();
         assertThat(lastIndex(full)).isEqualTo(lastIndex(cluster.leader()));
@@ -240,7 +242,7 @@ class DiskScenarioTest {
         Scenario cluster = Scenario.of(3);
         SimNode full = cluster.followers().get(0);
         SimNode other = cluster.followers().get(1);
-        full.files().setFree(0);
+        full.files().space().setFree(0);
         cluster.network().drop(m -> m instanceof PreVote && m.from().equals(replica(full)));
         cluster.leader().kill();
         cluster.await(
@@ -270,7 +272,7 @@ class DiskScenarioTest {
         SortedMap<String, byte[]> damaged = node.files().image();
         damaged.put("identity", new byte[100]);
         node.files().replace(damaged);
-        node.files().killAfter(0);
+        node.files().faults().killAfter(0);
         node.damage().startDamaged(good);
         node.damage().restore(good);
         assertThat(node.isUp()).isFalse();
@@ -291,10 +293,10 @@ class DiskScenarioTest {
         node.stop(() -> {});
         node.pause();
         cluster.run(10 * SECOND);
-        node.files().failFsyncs(true);
+        node.files().faults().failFsyncs(true);
         node.resume();
         cluster.await("the node stops", SECOND, () -> !node.isUp());
-        node.files().failFsyncs(false);
+        node.files().faults().failFsyncs(false);
         cluster.await("the node starts again", 10 * SECOND, node::isUp);
         cluster.world().settle();
         cluster.world().agree();
@@ -325,7 +327,7 @@ class DiskScenarioTest {
         });
         cluster.write();
 
-        old.files().killAtNext(new Point(Operation.TRUNCATE, Kind.SEGMENT));
+        old.files().faults().killAtNext(new Point(Operation.TRUNCATE, Kind.SEGMENT));
         cluster.network().heal();
         cluster.await(
                 "the old leader dies while it truncates its log", 10 * SECOND, () -> !old.isUp());

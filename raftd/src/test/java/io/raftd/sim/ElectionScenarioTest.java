@@ -82,7 +82,7 @@ class ElectionScenarioTest {
         assertThat(seen).isEmpty();
         assertThat(term(voter)).isEqualTo(5);
 
-        voter.files().failFsyncs(true);
+        voter.files().faults().failFsyncs(true);
         voter.stallDisk(0, () -> {});
         cluster.run(SECOND);
         assertThat(seen).isEmpty();
@@ -118,7 +118,7 @@ class ElectionScenarioTest {
         long before = term(candidate);
         List<Message> seen = cluster.watch(RequestVote.class::isInstance);
 
-        candidate.files().failFsyncs(true);
+        candidate.files().faults().failFsyncs(true);
         cluster.deliver(new TimeoutNow(replica(cluster.leader()), replica(candidate), before));
         cluster.await("the candidate stops", SECOND, () -> !candidate.isUp());
         cluster.run(10 * ELECTION_TIMEOUT);

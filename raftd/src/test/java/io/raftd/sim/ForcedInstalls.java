@@ -35,7 +35,7 @@ final class ForcedInstalls {
                     node.losePower();
                 }
             });
-            node.files().killAfter(fault.random().below(60));
+            node.files().faults().killAfter(fault.random().below(60));
             fault.undo(() -> {
                 node.cancelCrash();
                 node.startIfDown();

@@ -372,7 +372,8 @@ final class Incarnation implements NodeHost {
 
     /** A node whose disk has failed it or filled up may shorten its history. */
     private void noteDiskFault() {
-        hadDiskFault |= machine.files().isFailing() || machine.files().isFull();
+        hadDiskFault |=
+                machine.files().faults().isFailing() || machine.files().space().isFull();
         if (hadDiskFault) {
             world.coordination().history().excuse();
         }

@@ -22,7 +22,8 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message;
-import io.raftd.sim.SimFiles.Operation;
+import io.raftd.sim.files.FreeSpace;
+import io.raftd.sim.files.Operation;
 import io.raftd.testing.TestRun;
 import java.util.List;
 import java.util.Set;
@@ -106,7 +107,7 @@ class LostFilesScenarioTest {
         Scenario cluster = new Scenario(SimPlan.withShortTail(1, 1));
         fill(cluster, 150);
         cluster.run(10 * SECOND);
-        files(cluster.leader(), ".*[.]snap").forEach(cluster.leader().files()::vanish);
+        files(cluster.leader(), ".*[.]snap").forEach(cluster.leader().files()::remove);
         cluster.run(4 * SECOND);
         assertThat(files(cluster.leader(), "snapshots/.*[.]snap")).hasSize(1);
         restartAll(cluster);
@@ -123,7 +124,7 @@ class LostFilesScenarioTest {
             cluster.isolate(lagging);
             fill(cluster, 50);
             if (round == 0) {
-                leader.files().vanish(files(leader, "log/.*").get(0));
+                leader.files().remove(files(leader, "log/.*").get(0));
             }
             cluster.network().heal();
             cluster.await(
@@ -142,7 +143,7 @@ class LostFilesScenarioTest {
         fill(cluster, 5);
         cluster.isolate(node);
         node.kill();
-        node.files().vanish("commit");
+        node.files().remove("commit");
         node.startIfDown();
         cluster.run(SECOND);
         files(node, "log/.*").forEach(file -> node.files().cut(file, 0));
@@ -162,10 +163,10 @@ class LostFilesScenarioTest {
         Scenario cluster = new Scenario(SimPlan.withShortTail(1, 1));
         SimNode node = cluster.leader();
         fill(cluster, 50);
-        files(node, "log/.*").forEach(node.files()::vanish);
-        node.files().setFree(0);
+        files(node, "log/.*").forEach(node.files()::remove);
+        node.files().space().setFree(0);
         cluster.await("it is stuck", 5 * SECOND, () -> stage(node) == Stage.STUCK);
-        node.files().setFree(SimFiles.AMPLE_SPACE);
+        node.files().space().setFree(FreeSpace.AMPLE);
         cluster.await("it has its files", 10 * SECOND, () -> stage(node) == Stage.NONE);
         restartAll(cluster);
     }
@@ -192,7 +193,7 @@ class LostFilesScenarioTest {
         cluster.run(SECOND);
         assertThat(write.refusal()).isEqualTo(Refusal.Reason.NO_SPACE);
 
-        cluster.nodes().forEach(node -> node.files().fail(Set.of(), () -> {}));
+        cluster.nodes().forEach(node -> node.files().faults().fail(Set.of(), () -> {}));
         cluster.await(
                 "they have their files",
                 120 * SECOND,
@@ -214,7 +215,7 @@ class LostFilesScenarioTest {
         cluster.run(SECOND);
         List<SimNode> struck = victims == 1 ? cluster.followers().subList(0, 1) : cluster.nodes();
         for (SimNode node : struck) {
-            files(node, "(history|snapshots)/.*").forEach(node.files()::vanish);
+            files(node, "(history|snapshots)/.*").forEach(node.files()::remove);
         }
         cluster.await(
                 "they cannot go on",
@@ -244,8 +245,8 @@ class LostFilesScenarioTest {
 
     /** Deletes the node's snapshot, and lets each new one fail although the disk has space. */
     private static void getStuck(Scenario cluster, SimNode node) {
-        node.files().fail(Set.of(Operation.RENAME), () -> {});
-        files(node, "snap.*").forEach(node.files()::vanish);
+        node.files().faults().fail(Set.of(Operation.RENAME), () -> {});
+        files(node, "snap.*").forEach(node.files()::remove);
         cluster.await("it is stuck", 60 * SECOND, () -> stage(node) == Stage.STUCK);
     }
 
@@ -256,7 +257,7 @@ class LostFilesScenarioTest {
         SimNode node = cluster.leader();
         fill(cluster, 3);
         byte[] identity = node.files().image().get("identity");
-        node.files().vanish("identity");
+        node.files().remove("identity");
         cluster.await("it notices", 4 * SECOND, () -> stage(node) == Stage.DIRECTORY);
         long operations = node.files().operations();
         List<Message> sent = cluster.watch(message -> message.from().equals(replica(node)));

@@ -10,9 +10,9 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipOutcome;
 import io.raftd.raft.model.ReadLease;
-import io.raftd.sim.CrashPoints.Kind;
-import io.raftd.sim.CrashPoints.Point;
-import io.raftd.sim.SimFiles.Operation;
+import io.raftd.sim.files.CrashPoints.Kind;
+import io.raftd.sim.files.CrashPoints.Point;
+import io.raftd.sim.files.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +78,13 @@ final class ProcessFaults {
             if (random.withProbability(0.5)) {
                 node.losePower();
             }
-            node.files().killAfter(random.below(12));
+            node.files().faults().killAfter(random.below(12));
         });
         List<Point> points = fault.world().crashPoints().reached();
         if (points.isEmpty() || random.withProbability(0.2)) {
-            node.files().killAfter(random.below(30));
+            node.files().faults().killAfter(random.below(30));
         } else {
-            node.files().killAtNext(random.pick(points));
+            node.files().faults().killAtNext(random.pick(points));
             // Many points are reached only around a snapshot.
             node.offer(new Input.TakeSnapshot(new CapturedReply<>()));
         }
@@ -175,9 +175,9 @@ final class ProcessFaults {
             fault.tookEffect();
             between.run();
             node.whenDead(() -> {});
-            node.files().killAtNext(second);
+            node.files().faults().killAtNext(second);
         });
-        node.files().killAtNext(first);
+        node.files().faults().killAtNext(first);
         fault.undo(() -> {
             node.cancelCrash();
             node.startIfDown();
@@ -188,7 +188,7 @@ final class ProcessFaults {
         SimNode node = fault.victim();
         node.losePower();
         node.whenDead(fault::tookEffect);
-        node.files().killAfter(fault.random().below(12));
+        node.files().faults().killAfter(fault.random().below(12));
         node.startIfDown();
         node.cancelCrash();
         node.kill();

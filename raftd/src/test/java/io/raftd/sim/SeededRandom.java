@@ -29,7 +29,8 @@ public final class SeededRandom implements LongUnaryOperator {
         return new SeededRandom(mixed);
     }
 
-    static long mix(long z) {
+    /** Scrambles the bits of a number. */
+    public static long mix(long z) {
         long a = (z ^ z >>> 30) * 0xbf58476d1ce4e5b9L;
         long b = (a ^ a >>> 27) * 0x94d049bb133111ebL;
         return b ^ b >>> 31;

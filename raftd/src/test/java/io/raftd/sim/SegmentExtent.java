@@ -1,6 +1,7 @@
 package io.raftd.sim;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.log.FsyncMark;
@@ -18,7 +19,7 @@ import io.raftd.storage.log.SegmentHeader;
  * @param lastIndex the index of the last entry
  */
 record SegmentExtent(String newest, int fsyncedTo, int end, long lastIndex) {
-    static SegmentExtent of(SimFiles files) {
+    static SegmentExtent of(CrashableFiles files) {
         Reader reader = new Reader();
         DirectoryInspection.of(files, reader);
         return new SegmentExtent(reader.newest, reader.fsyncedTo, reader.end, reader.lastIndex);

@@ -3,6 +3,8 @@ package io.raftd.sim;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.offline.LogRebuild;
 import io.raftd.storage.offline.LogRebuild.Verdict;
 import java.util.SortedMap;
@@ -15,7 +17,7 @@ public final class SimDamage {
 
     private final Simulator world;
     private final SimNode node;
-    private final SimFiles files;
+    private final CrashableFiles files;
 
     /**
      * A copy of the files from before damage was injected, or null if there is nothing to restore.
@@ -36,7 +38,7 @@ public final class SimDamage {
     /** Whether the files are damaged, although the process has started on them. */
     private boolean awaitsRebuild;
 
-    SimDamage(Simulator world, SimNode node, SimFiles files) {
+    SimDamage(Simulator world, SimNode node, CrashableFiles files) {
         this.world = world;
         this.node = node;
         this.files = files;
@@ -141,17 +143,17 @@ public final class SimDamage {
      * repeated. Returns false, without changes, if a rebuild is unnecessary or impossible.
      */
     boolean dropLog(ReplicaId self, SeededRandom by) {
-        files.cancelCrash();
+        files.faults().cancelKill();
         if (by.withProbability(0.3)) {
-            files.killAfter(by.below(12));
+            files.faults().killAfter(by.below(12));
         }
         boolean begun = LogRebuild.find(files).verdict() == Verdict.READY;
         if (begun) {
             try {
                 LogRebuild.find(files).run(files);
-            } catch (SimFiles.Killed cutShort) {
+            } catch (Crash cutShort) {
                 node.note("dies while its log is dropped");
-                files.cancelCrash();
+                files.faults().cancelKill();
                 files.losePower();
                 LogRebuild again = LogRebuild.find(files);
                 if (again.verdict() == Verdict.READY) {
@@ -160,7 +162,7 @@ public final class SimDamage {
             }
             droppedLog(self);
         }
-        files.cancelCrash();
+        files.faults().cancelKill();
         return begun;
     }
 

@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class SimDisk implements Executor {
     private final EventQueue events;
     private final SeededRandom random;
-    private final SimFiles files;
+    private final CrashableFiles files;
     private final Runnable killed;
     private final Queue<Runnable> jobs = new ArrayDeque<>();
     private @Nullable Runnable inFlight;
@@ -29,7 +31,7 @@ final class SimDisk implements Executor {
     private long operationsOfAJob = 4;
 
     /** Creates a disk thread that runs {@code killed} if the process crashes during a job. */
-    SimDisk(EventQueue events, SeededRandom random, SimFiles files, Runnable killed) {
+    SimDisk(EventQueue events, SeededRandom random, CrashableFiles files, Runnable killed) {
         this.events = events;
         this.random = random;
         this.files = files;
@@ -108,7 +110,7 @@ final class SimDisk implements Executor {
         long before = files.operations();
         try {
             job.run();
-        } catch (SimFiles.Killed expected) {
+        } catch (Crash expected) {
             inFlight = null;
             killed.run();
             return;
@@ -128,13 +130,13 @@ final class SimDisk implements Executor {
         dead = true;
         Runnable job = inFlight;
         if (job != null) {
-            files.killAfter(random.below(operationsOfAJob + 2));
+            files.faults().killAfter(random.below(operationsOfAJob + 2));
             try {
                 job.run();
-            } catch (SimFiles.Killed expected) {
+            } catch (Crash expected) {
                 inFlight = null;
             } finally {
-                files.cancelCrash();
+                files.faults().cancelKill();
             }
         }
     }

@@ -13,6 +13,8 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.MemoryJournal;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.Identity;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,7 @@ public final class SimNode {
     private final int endpoint;
     private final NodeOptions.Listed listed;
     private final SeededRandom random;
-    private final SimFiles files;
+    private final CrashableFiles files;
     private final SimCommandLine commandLine;
     private SimDamage damage;
     private final SimClocks clocks;
@@ -73,7 +75,7 @@ public final class SimNode {
         this.commandLine = new SimCommandLine(world, this);
         this.clocks = new SimClocks(world, this);
         this.random = world.random().fork(listed.node());
-        this.files = new SimFiles(random.fork("files"), world.crashPoints());
+        this.files = new CrashableFiles(random.fork("files"), world.crashPoints());
         damage = new SimDamage(world, this, files);
     }
 
@@ -178,7 +180,7 @@ public final class SimNode {
         return endpoint;
     }
 
-    public SimFiles files() {
+    public CrashableFiles files() {
         return files;
     }
 
@@ -287,7 +289,7 @@ public final class SimNode {
         paused = false;
         clocks.boot();
         damage.starting();
-        files.takeFailed();
+        files.faults().takeFailed();
         try {
             if (release == MixedReleases.OLD && mustBeNew()) {
                 note("has a directory that its release refuses, and gets the new one");
@@ -297,7 +299,7 @@ public final class SimNode {
         } catch (StorageFailure failure) {
             stopped(failure);
             return;
-        } catch (SimFiles.Killed expected) {
+        } catch (Crash expected) {
             died();
             return;
         }
@@ -382,7 +384,7 @@ public final class SimNode {
     }
 
     void cancelCrash() {
-        files.cancelCrash();
+        files.faults().cancelKill();
     }
 
     /** Handles a crash in a file operation, and schedules a restart as a supervisor would. */
@@ -565,7 +567,7 @@ public final class SimNode {
             return;
         }
         Violation.unless(
-                (files.takeFailed() || damage.hasAbandonedLog())
+                (files.faults().takeFailed() || damage.hasAbandonedLog())
                         && failure.kind() == StorageFailure.Kind.FAILED,
                 "%s stops without a disk fault: %s",
                 id(),

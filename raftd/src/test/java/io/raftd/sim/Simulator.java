@@ -7,6 +7,7 @@ import io.raftd.raft.Settings;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.sim.files.CrashPoints;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.archive.Retention;
 import java.time.Duration;

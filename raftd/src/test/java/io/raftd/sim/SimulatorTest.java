@@ -49,7 +49,7 @@ class SimulatorTest {
         Simulator world = new Simulator(SimPlan.calm(1, 3).withClients(3));
         world.start();
         world.settle();
-        world.nodes().forEach(node -> node.files().forgetFsyncs(true));
+        world.nodes().forEach(node -> node.files().faults().forgetFsyncs(true));
         world.await(
                 "over 100 operations are done",
                 10 * SimPlan.SECOND,

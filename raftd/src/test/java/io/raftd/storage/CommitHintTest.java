@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.acceptance.Case;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.CommitHint;
 import java.util.Arrays;
@@ -139,11 +140,11 @@ class CommitHintTest {
     @Test
     void skipsHintOnFullDisk() {
         d.append(9, 10);
-        d.files.limit(d.files.used());
+        d.files.space().limit(d.files.used());
         d.storage().committed(at(7));
         d.idle();
         assertThat(committed(d.files.killed())).isEqualTo(1);
-        d.files.limit(Long.MAX_VALUE);
+        d.files.space().limit(Long.MAX_VALUE);
         d.storage().committed(at(8));
         d.idle();
         assertThat(committed(d.files.killed())).isEqualTo(8);

@@ -21,6 +21,8 @@ import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.LogSummary.TermStart;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.Write;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
@@ -204,8 +206,8 @@ class CompactionTest {
         List<Entry> theirs = entries(GENESIS, 2, 30, 100);
         Snapshot snapshot = installed(theirs.get(19));
         List<String> written = new ArrayList<>();
-        d.files.watch((operation, file) -> {
-            if (operation.equals("write")) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation == Operation.WRITE) {
                 written.add(file);
             }
         });

@@ -12,7 +12,9 @@ import io.raftd.fixture.Sample;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Write;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
 import java.util.ArrayList;
@@ -211,7 +213,7 @@ class CrashTest {
     /** Crashes the workload at its n-th disk operation. Returns null if the workload ends first. */
     private static @Nullable Scenario crashed(int n) {
         Scenario scenario = new Scenario(new CrashableFiles());
-        scenario.files.crashAt(n);
+        scenario.files.faults().crashAt(n);
         try {
             runWorkload(scenario);
             return null;
@@ -251,7 +253,7 @@ class CrashTest {
     }
 
     private static void recoverTwice(Scenario scenario, CrashableFiles image, int n, int at) {
-        image.crashAt(at);
+        image.faults().crashAt(at);
         try {
             DataDirectories.open(image, "n1", SMALL, TestRecords.ids(n));
         } catch (Crash crash) {
@@ -271,8 +273,8 @@ class CrashTest {
         for (int n = 1; crashed; n++) {
             Scenario scenario = new Scenario(new CrashableFiles());
             int[] left = {n};
-            scenario.files.watch((operation, file) -> {
-                boolean counts = operation.startsWith("fsync") || operation.equals("rename");
+            scenario.files.faults().watch((operation, file) -> {
+                boolean counts = operation.isFsync() || operation == Operation.RENAME;
                 if (counts && --left[0] == 0) {
                     seen.add(operation + " " + file.replaceAll("\\d{20}", "N"));
                     throw new Crash();
@@ -288,14 +290,14 @@ class CrashTest {
         }
         assertThat(seen)
                 .contains(
-                        "fsync identity.tmp",
-                        "rename identity",
-                        "fsyncDirectory ",
-                        "fsync log/N.log.tmp",
-                        "rename log/N.log",
-                        "fsyncDirectory log",
-                        "fsync log/N.log",
-                        "fsync hardstate");
+                        "FSYNC identity.tmp",
+                        "RENAME identity",
+                        "FSYNC_DIRECTORY ",
+                        "FSYNC log/N.log.tmp",
+                        "RENAME log/N.log",
+                        "FSYNC_DIRECTORY log",
+                        "FSYNC log/N.log",
+                        "FSYNC hardstate");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.SegmentHeader;

@@ -25,6 +25,7 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.LogSummary.TermStart;
 import io.raftd.raft.model.Write;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
 import io.raftd.storage.file.Defect;

@@ -14,6 +14,7 @@ import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ class FeatureLevelTest {
      */
     private List<Integer> formatsAt(String prefix) {
         List<Integer> formats = new ArrayList<>();
-        d.files.watch((operation, file) -> {
+        d.files.faults().watch((operation, file) -> {
             CrashableFiles left = d.files.powerLost();
             images.add(left);
             if (file.startsWith(prefix)) {

@@ -8,6 +8,7 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.FsyncMark;

@@ -10,6 +10,8 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.archive.Retention;
 import java.io.IOException;
@@ -30,7 +32,7 @@ class FullDiskTest {
     @Test
     void reportsFullDiskAndRecoversWhenSpaceIsFreed() {
         d.append(1, 10).idle();
-        d.files.limit(d.files.used());
+        d.files.space().limit(d.files.used());
         assertThat(d.storage().isFull()).isFalse();
         while (!d.storage().isFull()) {
             d.append(1, 1000).idle();
@@ -41,7 +43,7 @@ class FullDiskTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
         d.idle();
         assertThat(d.storage().isFull()).isTrue();
-        d.files.limit(Long.MAX_VALUE);
+        d.files.space().limit(Long.MAX_VALUE);
         d.idle();
         assertThat(d.storage().isFull()).isFalse();
     }
@@ -57,7 +59,7 @@ class FullDiskTest {
                             new DataDirectory.Options(64 << 20, Retention.NONE),
                             TestRecords.ids(1))
                     .storage();
-            files.limit(files.used() + free);
+            files.space().limit(files.used() + free);
             storage.idle();
             if (!storage.isFull()) {
                 storage.form(TestRecords.CLUSTER, null);
@@ -70,7 +72,7 @@ class FullDiskTest {
     @Test
     void writeThatStillFitsDoesNotEndTheAlarm() {
         d.append(1, 10).idle().idle().idle().idle();
-        d.files.limit(d.files.used());
+        d.files.space().limit(d.files.used());
         while (!d.storage().isFull()) {
             d.append(1, 100).idle();
         }
@@ -84,7 +86,7 @@ class FullDiskTest {
         for (int i = 0; i < 11; i++) {
             d.append(1, 5_000).idle();
         }
-        d.files.limit(d.files.used() + 3000);
+        d.files.space().limit(d.files.used() + 3000);
         d.append(2, 5_000);
         assertThat(d.storage().isFull())
                 .as("the disk does not count as full while the active segment has room")
@@ -92,7 +94,7 @@ class FullDiskTest {
         d.append(1, 5_000);
         assertThat(d.files.list("log")).hasSize(1);
         assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
-        d.files.limit(Long.MAX_VALUE);
+        d.files.space().limit(Long.MAX_VALUE);
         d.idle();
         d.append(1, 5_000);
         assertThat(d.files.list("log")).hasSize(2);
@@ -106,7 +108,7 @@ class FullDiskTest {
     @Case("S42")
     @Test
     void reportsFullWhileLargeBatchStillFits() {
-        d.files.limit(d.files.used() + 100_000);
+        d.files.space().limit(d.files.used() + 100_000);
         while (!d.storage().isFull()) {
             d.append(1, 6_000);
         }
@@ -122,12 +124,12 @@ class FullDiskTest {
     @Case("S42")
     @Test
     void reportsFullEarlyOnCopyOnWriteFileSystem() {
-        d.files.reserveNothing();
+        d.files.space().reserveNothing();
         d.append(1, 10).idle().idle().idle().idle();
-        d.files.limit(d.files.used() + 20_000);
+        d.files.space().limit(d.files.used() + 20_000);
         d.append(1, 10).idle();
         assertThat(d.storage().isFull()).isTrue();
-        d.files.limit(Long.MAX_VALUE);
+        d.files.space().limit(Long.MAX_VALUE);
         d.idle();
         assertThat(d.storage().isFull()).isFalse();
     }
@@ -136,7 +138,7 @@ class FullDiskTest {
     @Test
     void appendWithoutSpaceFailsUntilRestart() {
         d.idle();
-        d.files.limit(d.files.used());
+        d.files.space().limit(d.files.used());
         List<Entry> large = TestRecords.entries(d.log.get(0), 1, 1, 200_000);
         StorageFailure first = failure(() -> d.storage().persist(TestRecords.write(large)));
         assertThat(first.kind()).isEqualTo(Kind.FAILED);
@@ -152,12 +154,12 @@ class FullDiskTest {
     @Test
     void acceptedEntriesTakeTheBallastWhenLargeBatchesHaveUsedUpTheZeros() {
         for (int round = 0; round < 2; round++) {
-            d.files.limit(Long.MAX_VALUE);
+            d.files.space().limit(Long.MAX_VALUE);
             for (int i = 0; i < 4; i++) {
                 d.append(1, 5000);
             }
             assertThat(d.storage().isFull()).isFalse();
-            d.files.limit(d.files.used());
+            d.files.space().limit(d.files.used());
             assertThat(d.append(1, 5000).storage().isFull()).isTrue();
             d.append(2, 5000);
             assertThat(all(open(d.files.powerLost()))).isEqualTo(d.log);
@@ -173,7 +175,7 @@ class FullDiskTest {
             d.files.create(file);
             d.files.write(file, 0, ByteBuffer.allocate(120_000));
         }
-        d.files.limit(d.files.used());
+        d.files.space().limit(d.files.used());
         d.append(1, 200_000);
         assertThat(d.files.list("archive")).isEmpty();
         assertThat(d.files.list("history")).containsExactly("2.history", "3.history");
@@ -184,11 +186,11 @@ class FullDiskTest {
     void bootstrapWithoutSpaceFailsAndLeavesNoCluster() {
         CrashableFiles files = new CrashableFiles();
         DataDirectory storage = open(files).storage();
-        files.limit(10_000);
+        files.space().limit(10_000);
         assertThat(failure(() -> storage.form(TestRecords.CLUSTER, TestRecords.GENESIS))
                         .kind())
                 .isEqualTo(Kind.FAILED);
-        files.limit(Long.MAX_VALUE);
+        files.space().limit(Long.MAX_VALUE);
         assertThat(open(files.killed()).recovered().cluster()).isNull();
     }
 
@@ -196,12 +198,12 @@ class FullDiskTest {
     @Case("S41")
     @Test
     void everyIoFailureIsPermanent() {
-        List<String> failed = new ArrayList<>();
+        List<Operation> failed = new ArrayList<>();
         boolean more = true;
         for (int n = 1; more; n++) {
             TestDirectory t = new TestDirectory();
             int at = t.files.operations() + n;
-            t.files.watch((operation, file) -> {
+            t.files.faults().watch((operation, file) -> {
                 if (t.files.operations() == at) {
                     failed.add(operation);
                     throw new IOException("Input/output error");
@@ -230,13 +232,13 @@ class FullDiskTest {
         }
         assertThat(failed)
                 .contains(
-                        "fsync",
-                        "write",
-                        "create",
-                        "rename",
-                        "delete",
-                        "truncate",
-                        "fsyncDirectory");
+                        Operation.FSYNC,
+                        Operation.WRITE,
+                        Operation.CREATE,
+                        Operation.RENAME,
+                        Operation.DELETE,
+                        Operation.TRUNCATE,
+                        Operation.FSYNC_DIRECTORY);
     }
 
     /**
@@ -278,8 +280,8 @@ class FullDiskTest {
     }
 
     private void failFsyncs() {
-        d.files.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC) {
                 d.files.dropUnsynced(file);
                 throw new IOException("Input/output error");
             }
@@ -318,7 +320,7 @@ class FullDiskTest {
 
     @Test
     void closingAfterAFailureTouchesNothing() {
-        d.files.watch((operation, file) -> {
+        d.files.faults().watch((operation, file) -> {
             throw new IOException("gone");
         });
         assertThat(failure(() -> d.append(1, 1))).isNotNull();

@@ -3,6 +3,7 @@ package io.raftd.storage;
 import static io.raftd.storage.history.HistoryDirectory.TAIL_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -22,7 +22,8 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.SegmentHeader;
 import io.raftd.storage.offline.LogRebuild;
@@ -301,7 +302,7 @@ class LogRebuildTest {
         Set<Boolean> outcomes = new HashSet<>();
         for (int n = 1; ; n++) {
             CrashableFiles image = before.powerLost();
-            image.crashAt(n);
+            image.faults().crashAt(n);
             boolean crashed = crashes(() -> LogRebuild.find(image).run(image));
             for (CrashableFiles after : afterCrash(image, n)) {
                 outcomes.add(rebuildHasStarted(after, "change " + n));
@@ -356,7 +357,7 @@ class LogRebuildTest {
         Set<Boolean> outcomes = new HashSet<>();
         for (int n = 1; ; n++) {
             CrashableFiles image = before.powerLost();
-            image.crashAt(n);
+            image.faults().crashAt(n);
             boolean crashed = crashes(() -> {
                 DataDirectory storage = open(image).storage();
                 storage.persist(TestRecords.write(new HardState(2, N2), log.subList(0, 5)));

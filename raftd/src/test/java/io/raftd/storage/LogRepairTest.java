@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.raft.model.Entry;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.offline.LogRepair;

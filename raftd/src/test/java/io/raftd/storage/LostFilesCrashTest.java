@@ -8,6 +8,8 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
@@ -138,7 +140,7 @@ class LostFilesCrashTest {
 
     private static void crashAtEachWrite(CrashableFiles files, List<Entry> log, Start least) {
         Random random = new Random(1);
-        files.watch((operation, file) -> {
+        files.faults().watch((operation, file) -> {
             assertThat(List.of(
                             files.killed(),
                             files.powerLost(),
@@ -146,7 +148,7 @@ class LostFilesCrashTest {
                             files.powerLostAfter(0)))
                     .as("a crash after %s of %s", operation, file)
                     .allSatisfy(left -> assertThat(start(left, log)).isGreaterThanOrEqualTo(least));
-            if (operation.equals("rename") && file.startsWith("log/")) {
+            if (operation == Operation.RENAME && file.startsWith("log/")) {
                 assertThat(start(files.powerLostAfter(0), log))
                         .isEqualTo(start(files.killed(), log));
             }

@@ -12,6 +12,7 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.RestoredCluster;
 import java.io.IOException;

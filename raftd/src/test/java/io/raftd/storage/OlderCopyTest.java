@@ -16,6 +16,7 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.offline.LogRebuild;

@@ -17,7 +17,8 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.Identity.Parent;
 import io.raftd.storage.file.DataFiles;
@@ -118,7 +119,7 @@ class RestoredClusterTest {
         int n = 1;
         for (boolean crashed = true; crashed; n++) {
             CrashableFiles files = new CrashableFiles();
-            files.crashAt(n);
+            files.faults().crashAt(n);
             crashed = crashes(files);
             if (crashed) {
                 check(files.killed(), "change " + n + ", killed");
@@ -164,10 +165,10 @@ class RestoredClusterTest {
         restoreInto(whole);
         for (long room = 0; room < whole.used(); room += 997) {
             CrashableFiles files = new CrashableFiles();
-            files.limit(room);
+            files.space().limit(room);
             assertThatThrownBy(() -> restoreInto(files))
                     .isInstanceOfAny(IOException.class, StorageFailure.class);
-            files.limit(Long.MAX_VALUE);
+            files.space().limit(Long.MAX_VALUE);
             check(files, room + " bytes");
         }
     }

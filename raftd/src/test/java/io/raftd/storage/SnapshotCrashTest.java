@@ -18,7 +18,8 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.Write;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
@@ -433,7 +434,7 @@ class SnapshotCrashTest {
             throws IOException {
         Scenario scenario = new Scenario(new CrashableFiles());
         scenario.options = options;
-        scenario.files.crashAt(n);
+        scenario.files.faults().crashAt(n);
         try {
             runWorkload(scenario);
             return null;
@@ -538,7 +539,7 @@ class SnapshotCrashTest {
         }
         for (int at = all ? 1 : 1 + n % 40; at <= whole.operations(); at += all ? 1 : 40) {
             CrashableFiles broken = image.killed();
-            broken.crashAt(at);
+            broken.faults().crashAt(at);
             assertThatThrownBy(() -> TestDirectory.open(broken)).isInstanceOf(Crash.class);
             String when = "change " + n + ", then change " + at + " of the recovery";
             check(broken.killed(), scenario, when + ", killed");
@@ -565,7 +566,7 @@ class SnapshotCrashTest {
             PeerSnapshot taken = PeerSnapshot.after(d.log.get(5));
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
             d.storage().snapshots().install(taken.snapshot(), NOTHING);
-            d.files.crashAt(n);
+            d.files.faults().crashAt(n);
             crashed = false;
             try {
                 d.storage().persist(List.of(new Write(1, null, taken.snapshot(), List.of())));
@@ -594,7 +595,7 @@ class SnapshotCrashTest {
         for (int n = 1; crashed; n++) {
             CrashableFiles files = new CrashableFiles();
             DataDirectory storage = TestDirectory.open(files).storage();
-            files.crashAt(n);
+            files.faults().crashAt(n);
             crashed = false;
             try {
                 storage.form(CLUSTER, null);
@@ -619,27 +620,29 @@ class SnapshotCrashTest {
     void workloadWithoutCrashNeedsNoRepair() throws IOException {
         Scenario scenario = new Scenario(new CrashableFiles());
         Set<String> changes = new HashSet<>();
-        scenario.files.watch((operation, file) -> changes.add(
-                operation + " " + file.replaceAll("\\d{20}(-\\d+)?(-[0-9a-f]{16})?", "N")));
+        scenario.files
+                .faults()
+                .watch((operation, file) -> changes.add(
+                        operation + " " + file.replaceAll("\\d{20}(-\\d+)?(-[0-9a-f]{16})?", "N")));
         runWorkload(scenario);
         assertThat(changes)
                 .contains(
-                        "write snapshots/N.part",
-                        "delete snapshots/N.part",
-                        "rename snapshots/N.snap.tmp",
-                        "write snapshots/N.snap.tmp",
-                        "fsync snapshots/N.snap.tmp",
-                        "rename snapshots/N.snap",
-                        "delete snapshots/N.snap",
-                        "fsyncDirectory snapshots",
-                        "fsync log/N.log.tmp",
-                        "rename log/N.log",
-                        "delete log/N.log",
-                        "truncate log/N.log",
-                        "fsyncDirectory log",
-                        "fsync hardstate",
-                        "fsync identity.tmp",
-                        "rename identity");
+                        "WRITE snapshots/N.part",
+                        "DELETE snapshots/N.part",
+                        "RENAME snapshots/N.snap.tmp",
+                        "WRITE snapshots/N.snap.tmp",
+                        "FSYNC snapshots/N.snap.tmp",
+                        "RENAME snapshots/N.snap",
+                        "DELETE snapshots/N.snap",
+                        "FSYNC_DIRECTORY snapshots",
+                        "FSYNC log/N.log.tmp",
+                        "RENAME log/N.log",
+                        "DELETE log/N.log",
+                        "TRUNCATE log/N.log",
+                        "FSYNC_DIRECTORY log",
+                        "FSYNC hardstate",
+                        "FSYNC identity.tmp",
+                        "RENAME identity");
         assertThat(scenario.notes).isEmpty();
         assertThat(scenario.files.list("snapshots")).hasSize(1);
         assertThat(scenario.storage().read(scenario.log.get(0).index(), Integer.MAX_VALUE))

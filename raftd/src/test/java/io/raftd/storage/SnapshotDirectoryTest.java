@@ -14,6 +14,8 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.history.HistoryDirectory;
@@ -74,14 +76,14 @@ class SnapshotDirectoryTest extends SnapshotFixture {
     @Tag("slow")
     void largeSnapshotIsFsyncedInSteps() throws IOException {
         List<String> fsyncs = new ArrayList<>();
-        d.files.watch((operation, file) -> {
-            if (operation.startsWith("fsync")) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation.isFsync()) {
                 fsyncs.add(operation + " of " + d.files.unsynced());
             }
         });
         snapshots.write(PeerSnapshot.point(entry(5)), BlobMachine.of(1, 20 << 20));
-        assertThat(fsyncs).hasSize(4).element(3).isEqualTo("fsyncDirectory of 0");
-        assertThat(fsyncs.subList(0, 2)).allMatch(f -> f.matches("fsync of 8\\d{6}"));
+        assertThat(fsyncs).hasSize(4).element(3).isEqualTo("FSYNC_DIRECTORY of 0");
+        assertThat(fsyncs.subList(0, 2)).allMatch(f -> f.matches("FSYNC of 8\\d{6}"));
     }
 
     @Test
@@ -139,7 +141,7 @@ class SnapshotDirectoryTest extends SnapshotFixture {
     void fullDiskFailsOnlyTheSnapshot() throws IOException {
         Snapshot before = write(4);
         d.idle().idle().idle().idle();
-        d.files.limit(d.files.used() + 2000);
+        d.files.space().limit(d.files.used() + 2000);
         BlobMachine large = BlobMachine.of(1, 300_000);
         SnapshotPoint point = PeerSnapshot.point(entry(8));
         for (int i = 0; i < 3; i++) {
@@ -150,7 +152,7 @@ class SnapshotDirectoryTest extends SnapshotFixture {
         d.append(3, 100).idle();
         assertThat(d.storage().isFull()).isFalse();
         assertThat(open(d.files.powerLost()).recovered().snapshot()).isEqualTo(before);
-        d.files.limit(Long.MAX_VALUE);
+        d.files.space().limit(Long.MAX_VALUE);
         Snapshot after = snapshots.write(point, large);
         assertThat(open(d.files.powerLost()).recovered().snapshot()).isEqualTo(after);
     }
@@ -158,9 +160,10 @@ class SnapshotDirectoryTest extends SnapshotFixture {
     @Test
     void snapshotCanBeRetriedAfterIoFailure() throws IOException {
         Snapshot third = write(3);
-        for (String failing : List.of("create", "write", "fsync", "rename")) {
+        for (Operation failing :
+                List.of(Operation.CREATE, Operation.WRITE, Operation.FSYNC, Operation.RENAME)) {
             fail(failing);
-            assertThatThrownBy(() -> write(8)).as(failing).hasMessage("Input/output error");
+            assertThatThrownBy(() -> write(8)).as(failing.name()).hasMessage("Input/output error");
             failNothing();
             d.append(1, 10);
             assertThat(open(d.files.powerLost()).recovered().snapshot()).isEqualTo(third);
@@ -175,7 +178,7 @@ class SnapshotDirectoryTest extends SnapshotFixture {
     @Test
     void ignoresSnapshotUntilDirectoryIsFsynced() throws IOException {
         Snapshot third = write(3);
-        fail("fsyncDirectory");
+        fail(Operation.FSYNC_DIRECTORY);
         assertThatThrownBy(() -> write(8)).hasMessage("Input/output error");
         failNothing();
         assertThatThrownBy(() -> d.storage().compact(5)).isInstanceOf(IllegalStateException.class);

@@ -10,7 +10,8 @@ import io.raftd.acceptance.Case;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.archive.SnapshotFallback;
 import io.raftd.storage.file.FailStopFiles;
@@ -94,7 +95,7 @@ class SnapshotFallbackTest {
 
         for (int step = 1; step <= steps; step++) {
             CrashableFiles disk = files.killed();
-            disk.crashAt(step);
+            disk.faults().crashAt(step);
             assertThatThrownBy(() -> fallBack(disk)).isInstanceOf(Crash.class);
             CrashableFiles after = disk.powerLost(new Random(step));
             fallBack(after);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.sim.files.Operation;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,11 +37,11 @@ abstract class SnapshotFixture {
         return d.files.list("snapshots");
     }
 
-    /** Makes every future operation with this name fail. A failed fsync drops the unsynced data. */
-    void fail(String failing) {
-        d.files.watch((operation, file) -> {
-            if (operation.equals(failing)) {
-                if (operation.equals("fsync")) {
+    /** Makes every future operation of this kind fail. A failed fsync drops the unsynced data. */
+    void fail(Operation failing) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation == failing) {
+                if (operation == Operation.FSYNC) {
                     d.files.dropUnsynced(file);
                 }
                 throw new IOException("Input/output error");
@@ -49,6 +50,6 @@ abstract class SnapshotFixture {
     }
 
     void failNothing() {
-        d.files.watch((operation, file) -> {});
+        d.files.faults().watch((operation, file) -> {});
     }
 }

@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.history.HistoryDirectory;
@@ -58,7 +60,7 @@ class SnapshotStagingTest extends SnapshotFixture {
                         null)
                 .storage()
                 .snapshots();
-        disk.watch((operation, file) -> {
+        disk.faults().watch((operation, file) -> {
             if (file.startsWith("history")) {
                 throw new IOException("Read-only file system");
             }
@@ -196,14 +198,14 @@ class SnapshotStagingTest extends SnapshotFixture {
         PeerSnapshot taken =
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(1, 300_000));
         byte[] bytes = taken.bytes();
-        d.files.limit(d.files.used() + bytes.length + 10);
+        d.files.space().limit(d.files.used() + bytes.length + 10);
         assertThatThrownBy(() -> snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 10)))
                 .as("the whole snapshot would leave the log no room")
                 .isInstanceOf(NoSpaceException.class);
         assertThat(names()).isEmpty();
-        d.files.limit(Long.MAX_VALUE);
+        d.files.space().limit(Long.MAX_VALUE);
         snapshots.stage(taken.snapshot(), 0, Arrays.copyOf(bytes, 100_000));
-        d.files.limit(d.files.used() + 100_000);
+        d.files.space().limit(d.files.used() + 100_000);
         assertThatThrownBy(() -> snapshots.stage(
                         taken.snapshot(), 100_000, Arrays.copyOfRange(bytes, 100_000, 250_000)))
                 .isInstanceOf(NoSpaceException.class);
@@ -222,14 +224,14 @@ class SnapshotStagingTest extends SnapshotFixture {
     void failedFsyncRestartsTransfer() throws IOException {
         PeerSnapshot taken = taken(9);
         stageAll(taken);
-        fail("fsync");
+        fail(Operation.FSYNC);
         assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING))
                 .hasMessage("Input/output error");
         failNothing();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
         stageAll(taken);
-        d.files.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC) {
                 d.files.dropUnsynced(file);
                 throw new Crash();
             }
@@ -247,8 +249,8 @@ class SnapshotStagingTest extends SnapshotFixture {
                 TestRecords.CLUSTER, PeerSnapshot.point(entry(9)), BlobMachine.of(1, 17 << 20));
         stage(snapshots, taken, 8 << 20);
         assertThat(d.files.unsynced()).isZero();
-        d.files.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC) {
                 d.files.dropUnsynced(file);
                 throw new Crash();
             }

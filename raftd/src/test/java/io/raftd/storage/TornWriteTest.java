@@ -1,6 +1,6 @@
 package io.raftd.storage;
 
-import static io.raftd.storage.CrashableFiles.SECTOR;
+import static io.raftd.sim.files.CrashableFiles.SECTOR;
 import static io.raftd.storage.TestDirectory.all;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
@@ -12,7 +12,9 @@ import io.raftd.fixture.Sample;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.sim.files.Operation;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.SegmentHeader;
@@ -35,8 +37,8 @@ class TornWriteTest {
         if (idleBefore) {
             d.idle();
         }
-        d.files.watch((operation, file) -> {
-            if (operation.equals("fsync")) {
+        d.files.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC) {
                 throw new Crash();
             }
         });
@@ -207,7 +209,7 @@ class TornWriteTest {
         HardState old = new HardState(1, TestRecords.N1);
         HardState next = new HardState(0x0A0B0C0D0EL, TestRecords.N2);
         int[] images = {0};
-        d.files.watch((operation, file) -> {
+        d.files.faults().watch((operation, file) -> {
             for (int bytes = 0; bytes <= 50; bytes++) {
                 CrashableFiles image = d.files.powerLostEachAfter(bytes);
                 assertThat(open(image).recovered().hardState()).isIn(old, next);
@@ -226,11 +228,11 @@ class TornWriteTest {
         HardState old = new HardState(1, TestRecords.N1);
         HardState next = new HardState(0x0A0B0C0D0EL, TestRecords.N2);
         List<CrashableFiles> restarts = new ArrayList<>();
-        d.files.watch((operation, file) -> restarts.add(d.files.killed()));
+        d.files.faults().watch((operation, file) -> restarts.add(d.files.killed()));
         d.storage().persist(TestRecords.write(next, List.of()));
         List<CrashableFiles> images = new ArrayList<>();
         for (CrashableFiles restart : restarts) {
-            restart.watch((operation, file) -> {
+            restart.faults().watch((operation, file) -> {
                 for (int bytes = 0; bytes <= 50 && file.equals(HardStateFile.NAME); bytes++) {
                     images.add(restart.powerLostEachAfter(bytes));
                 }

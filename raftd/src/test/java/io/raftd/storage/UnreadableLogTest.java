@@ -33,6 +33,7 @@ import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.VoteReason;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.SegmentHeader;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.raftd.kv.history.HistorySpace;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Worker;
 import io.raftd.server.store.StoreServices;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.memory.MemoryPlan;
-import io.raftd.storage.CrashableFiles;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
@@ -43,7 +43,7 @@ class StoreServicesTest {
 
     @BeforeEach
     void limitHistory() {
-        disk.limit(DISK);
+        disk.space().limit(DISK);
         store.apply(new MvccCommand.LimitHistory(DISK / 64));
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.JournalPage.Item;
-import io.raftd.storage.CrashableFiles;
-import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.sim.files.Crash;
+import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.journal.JournalDirectory.Limits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -113,7 +113,7 @@ class JournalTest {
         for (int change = 1; change <= 40; change++) {
             files = new CrashableFiles();
             journal = new JournalDirectory(files, SMALL);
-            files.crashAt(change);
+            files.faults().crashAt(change);
             int done = 0;
             try {
                 for (int number = 1; number <= 30; number++) {
@@ -271,11 +271,11 @@ class JournalTest {
         append(1, 2);
         long used = files.used();
         for (int room = 0; room < 33; room++) {
-            files.limit(used + room);
+            files.space().limit(used + room);
             assertThatThrownBy(() -> journal.append(event(500))).isInstanceOf(IOException.class);
             assertThat(all()).containsExactly("1 event 001", "2 event 002");
         }
-        files.limit(Long.MAX_VALUE);
+        files.space().limit(Long.MAX_VALUE);
         append(3, 3);
         assertThat(all()).hasSize(3);
         assertThat(all().get(2)).endsWith(" event 003");

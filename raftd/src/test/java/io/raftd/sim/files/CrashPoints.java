@@ -1,6 +1,4 @@
-package io.raftd.sim;
-
-import io.raftd.sim.SimFiles.Operation;
+package io.raftd.sim.files;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -13,9 +11,9 @@ import java.util.TreeMap;
  * The counts show whether the injected crashes cover every point. A crash happens just before an
  * operation, or in the middle of a write.
  */
-final class CrashPoints {
+public final class CrashPoints {
     /** The kinds of files in a data directory. */
-    enum Kind {
+    public enum Kind {
         IDENTITY,
         HARD_STATE,
         SEGMENT,
@@ -57,7 +55,7 @@ final class CrashPoints {
     }
 
     /** One kind of operation on one kind of file. */
-    record Point(Operation operation, Kind kind) {}
+    public record Point(Operation operation, Kind kind) {}
 
     /** The number of crashes at each point that has been reached. */
     private final Map<Operation, Map<Kind, Long>> deaths = new EnumMap<>(Operation.class);
@@ -68,7 +66,7 @@ final class CrashPoints {
     }
 
     /** Returns the points that any process has reached. */
-    List<Point> reached() {
+    public List<Point> reached() {
         List<Point> points = new ArrayList<>();
         deaths.forEach((operation, kinds) ->
                 kinds.keySet().forEach(kind -> points.add(new Point(operation, kind))));
@@ -76,7 +74,7 @@ final class CrashPoints {
     }
 
     /** Maps the name of each reached point to the number of crashes there. */
-    Map<String, Long> deaths() {
+    public Map<String, Long> deaths() {
         Map<String, Long> byName = new TreeMap<>();
         deaths.forEach((operation, kinds) ->
                 kinds.forEach((kind, times) -> byName.put(operation + " " + kind, times)));
