@@ -32,6 +32,9 @@ final class FileContent {
 
     private boolean cutByAnother;
 
+    /** The array that a test may edit, and that a copy therefore must not share. */
+    private byte[] exposed = new byte[0];
+
     /** Creates a file in which {@code bytes} are durable. */
     FileContent(byte[] bytes) {
         visible = new FileBytes(bytes);
@@ -39,14 +42,19 @@ final class FileContent {
     }
 
     FileContent copy() {
-        FileContent copy = new FileContent(visible.toArray());
-        if (!durable.view().equals(visible.view())) {
-            copy.durable = new FileBytes(durable.toArray());
+        FileContent copy = new FileContent(forCopy(visible));
+        if (durable.share() != visible.share()) {
+            copy.durable = new FileBytes(forCopy(durable));
         }
         copy.unsynced.addAll(unsynced);
         copy.sizePending = sizePending;
         copy.cutByAnother = cutByAnother;
         return copy;
+    }
+
+    private byte[] forCopy(FileBytes bytes) {
+        byte[] array = bytes.share();
+        return array == exposed ? array.clone() : array;
     }
 
     FileBytes visible() {
@@ -63,9 +71,12 @@ final class FileContent {
 
     /** Returns one array that backs both the visible and the durable bytes. */
     byte[] expose() {
-        byte[] array = visible.share();
-        durable = new FileBytes(array);
-        return array;
+        if (visible.share() != exposed) {
+            exposed = visible.toArray();
+            visible = new FileBytes(exposed);
+        }
+        durable = new FileBytes(exposed);
+        return exposed;
     }
 
     /** Writes the next {@code length} bytes. An empty write does not extend the file. */
