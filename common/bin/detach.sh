@@ -56,7 +56,7 @@ cancel() {
 }
 
 # Runs the node's command. Exits with 0 when the node is ready, or else with the node's code.
-# Returns only if the JVM itself refuses to start, and then sets $jvm_messages and $jvm_code.
+# Returns only if the JVM itself refuses to start.
 detach() {
     { scratch=$(mktemp -d) && mkfifo "$scratch/pipe"; } ||
         refuse "cannot create a pipe in ${TMPDIR:-/tmp}" "set TMPDIR to a writable directory"
@@ -74,16 +74,25 @@ detach() {
 
     jvm_messages=
     while IFS= read -r line || [ -n "$line" ]; do
-        case $line in *'jvm>') printf %s "$jvm_messages${line%jvm>}" >&2 && follow_node ;; esac
+        if [ "$line" != "${line%jvm>}" ]; then
+            printf %s "$jvm_messages${line%jvm>}" >&2
+            follow_node
+        fi
         jvm_messages="$jvm_messages$line
 "
     done
     wait "$!"
     jvm_code=$?
     # A signal is no refusal, except the SIGABRT with which the JVM ends after a failed agent.
-    case $jvm_code in 1 | 2 | 134) ;; *) printf %s "$jvm_messages" >&2 && exit $((jvm_code ? jvm_code : 1)) ;; esac
+    case $jvm_code in 1 | 2 | 134) ;; *) pass_on_refusal ;; esac
     trap - HUP INT QUIT TERM PIPE
     exec <&9 9<&-
+}
+
+# Exits with the messages and the code of a JVM that has not run raftd.
+pass_on_refusal() {
+    printf %s "$jvm_messages" >&2
+    exit $((jvm_code ? jvm_code : 1))
 }
 
 # Passes on the node's lines, and exits when it is ready or has ended.
