@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +75,10 @@ class TlsFloodIT {
         }
         for (Socket socket : sockets.subList(CONNECTIONS - lengths.length, CONNECTIONS)) {
             socket.setSoTimeout(30_000);
-            socket.getInputStream().readAllBytes();
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(StandardCharsets.ISO_8859_1)
+                    .as("a plain answer would mean that the node does not use TLS")
+                    .doesNotContain("no HELLO");
         }
         assertThat(cluster.status().get("term").getAsLong()).isEqualTo(term);
         assertThat(leader.stderr()).doesNotContain("\tat ");

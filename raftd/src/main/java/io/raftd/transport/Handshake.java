@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.raftd.budget.Pool;
 import io.raftd.node.NodeStatus;
@@ -81,8 +80,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             checkLater(ctx);
         } else if (loggingIn) {
             RejectHandler.send(ctx.channel(), ErrorCode.BUSY, "too many logins are waiting");
-        } else if (caller == null && ctx.pipeline().get(SslHandler.class) != null) {
-            // A refusal cannot be sent in the middle of a TLS handshake.
+        } else if (caller == null && listener.local.tls() != null) {
+            // A plain refusal would tell a slow caller that this node does not use TLS.
             ctx.close();
         } else {
             listener.rejectHandler.refuse(
