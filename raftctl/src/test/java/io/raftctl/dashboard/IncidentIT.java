@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the dashboard's data on real nodes, during an incident and after it. */
+@Tag("gate")
 class IncidentIT {
     private static final Duration REFRESH = Duration.ofMillis(200);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 
 /** Breaks real clusters, whose leader is n1, and lets an {@link AdviceFollower} repair them. */
+@Tag("gate")
 class AdviceIT {
     @RegisterExtension
     final OperatedCluster cluster =
@@ -34,13 +35,11 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void killedFollower() throws Throwable {
         isRepaired("UNREACHABLE", () -> cluster.get("n3").kill());
     }
 
     @Test
-    @Tag("gate")
     void frozenLeader() throws Throwable {
         isRepaired("UNREACHABLE", () -> cluster.get("n1").pause());
     }
@@ -53,25 +52,21 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void followersApart() throws Throwable {
         isRepaired("NO_CONNECTION", () -> cut("n2", "n3", true));
     }
 
     @Test
-    @Tag("gate")
     void oneWayLink() throws Throwable {
         isRepaired("CUT_OFF", () -> cut("n3", "n1", false));
     }
 
     @Test
-    @Tag("gate")
     void stalledDisk() throws Throwable {
         isRepaired("DISK_STALLED", () -> cluster.delayFsyncs(20_000, List.of("n3")));
     }
 
     @Test
-    @Tag("gate")
     void fullDisk() throws Throwable {
         TestHost.needsMounts();
         Volume volume = Volume.tmpfs(cluster.directory("n3"), 64 << 20);
@@ -87,13 +82,11 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void wipedNode() throws Throwable {
         isRepaired("LOST_DISK", () -> deeds.startEmpty("n3"));
     }
 
     @Test
-    @Tag("gate")
     void successorWipedDuringReplace() throws Throwable {
         isRepaired("UNREACHABLE", () -> {
             deeds.startEmpty("n3");
@@ -106,7 +99,6 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void newAddress() throws Throwable {
         isRepaired("MOVED", () -> {
             cluster.get("n3").kill();
@@ -115,7 +107,6 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void swappedAddresses() throws Throwable {
         isRepaired("MOVED", () -> {
             cluster.close();
@@ -128,7 +119,6 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void newNameAtOldAddress() throws Throwable {
         isRepaired("UNREACHABLE", () -> {
             cluster.get("n3").kill();
@@ -149,7 +139,6 @@ class AdviceIT {
     }
 
     @Test
-    @Tag("gate")
     void tooSmallSuccessor() throws Throwable {
         isRepaired("LOST_DISK", () -> deeds.startEmpty("n3", "--max-state=1MiB"));
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests three features with real nodes: backups, the file that lists the cluster's endpoints, and
  * the support bundle (an archive of diagnostic data).
  */
+@Tag("gate")
 class BackupAndBundleIT {
     private static final String SECRET = "swordfish";
 

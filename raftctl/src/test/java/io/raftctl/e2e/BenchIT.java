@@ -6,10 +6,12 @@ import com.google.gson.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code raftctl bench} against real raftd processes and checks its reports. */
+@Tag("gate")
 class BenchIT {
     @TempDir
     private Path temp;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how restoring a backup or recovering a cluster affects revisions, the history of changes,
  * locks and expiring keys.
  */
+@Tag("gate")
 class CoordinationBackupIT {
     private static final long SKIPPED = 1_000_000_000;
     private static final Duration TTL = Duration.ofHours(1);

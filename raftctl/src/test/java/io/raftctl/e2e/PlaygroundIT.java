@@ -145,6 +145,7 @@ class PlaygroundIT {
     }
 
     @Test
+    @Tag("gate")
     void repeatedUpChangesNothingAndRejectsDifferentLayout() {
         assertThat(playground("up", "--detach", "--base-port", "auto").exit()).isZero();
         List<String> pids = nodes().map(node -> node.get("pid").getAsString()).toList();
@@ -174,6 +175,7 @@ class PlaygroundIT {
     }
 
     @Test
+    @Tag("gate")
     void verbsTakeSeveralNodesAndCheckAllOfThemFirst() {
         assertThat(playground("up", "--detach", "--base-port", "auto").exit()).isZero();
         assertThat(playground("kill", "n1", "n9").exit()).isEqualTo(7);
@@ -191,6 +193,7 @@ class PlaygroundIT {
     }
 
     @Test
+    @Tag("gate")
     void omittedOptionsComeFromExistingDirectory() {
         assertThat(playground("up", "--detach", "--base-port", "auto", "--nodes", "1")
                         .exit())
@@ -218,6 +221,7 @@ class PlaygroundIT {
     }
 
     @Test
+    @Tag("gate")
     void protectedPlaygroundTakesTheOrdinaryLogin() {
         assertThat(playground("--detach", "--nodes=1", "--base-port=auto").exit())
                 .isZero();

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests {@code raftctl log rebuild} on a real cluster. A node with a damaged log or snapshot must
  * refuse to start. After the rebuild, it must get its data back from the other nodes.
  */
+@Tag("gate")
 class RebuildIT {
     private static final int CORRUPT = 65;
     private static final String OLDEST = "log/00000000000000000001.log";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a real cluster from a {@link Laptop} that reaches only the follower n2. */
 @Timeout(600)
+@Tag("gate")
 class RelayIT {
     /** Every verb that talks to a cluster, and a part of what it prints. */
     private static final String VERBS = """
@@ -154,7 +155,6 @@ class RelayIT {
     }
 
     @Test
-    @Tag("gate")
     void withTlsACallKeepsItsCallersRightsAndName() throws IOException {
         SecuredCluster admin = SecuredCluster.start(daemons, directory);
         admin.tls("client", "web", "--role", "writer", "--prefix", "web/");

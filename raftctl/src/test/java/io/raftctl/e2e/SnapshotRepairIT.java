@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Forces snapshot installs on real nodes, and damages their snapshots. */
-@Tag("slow")
+@Tag("gate")
 class SnapshotRepairIT {
     private static final Duration BOUND = Duration.ofSeconds(60);
 
@@ -69,7 +69,6 @@ class SnapshotRepairIT {
     }
 
     @Test
-    @Tag("gate")
     void clientsOfAForcedNodeSeeNoOlderRevisionAndEachEventOnce() throws InterruptedException {
         AtomicBoolean done = new AtomicBoolean();
         try (RaftdClient client = RaftdClient.connect(cluster.get(follower).address());

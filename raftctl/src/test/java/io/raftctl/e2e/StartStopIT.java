@@ -61,6 +61,7 @@ class StartStopIT extends ScriptedNode {
 
     @ParameterizedTest
     @ValueSource(strings = {"RAFTD_JAVA_OPTS", "JAVA_TOOL_OPTIONS"})
+    @Tag("gate")
     void portOfAnAgentHindersNeitherStartNorStop(String variable) {
         environment.put(
                 variable,

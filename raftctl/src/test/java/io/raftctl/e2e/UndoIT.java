@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finds and undoes mistakes on real nodes. */
-@Tag("slow")
+@Tag("gate")
 class UndoIT {
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final int KEYS = 100_000;
@@ -77,7 +77,6 @@ class UndoIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("gate")
     void namesWhoDeletedKeysAtAFollowerAndBringsTheRestBack(boolean historyDropped)
             throws Exception {
         SecuredCluster cluster = SecuredCluster.start(daemons, temp);
@@ -119,7 +118,6 @@ class UndoIT {
     }
 
     @Test
-    @Tag("gate")
     void bringsBackADeletionThatIsLargerThanTheHistoryOfAReplay() {
         daemons.bootstrap(1, node -> node.setVariable("RAFTD_JAVA_OPTS", "-Xmx512m"));
         daemons.awaitHealthy();

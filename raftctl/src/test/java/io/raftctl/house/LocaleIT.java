@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * locales that are typical of cron, ssh and containers. The steps run in a shell script, because
  * the test's own JVM may be unable to encode such paths.
  */
+@Tag("gate")
 class LocaleIT {
     private static final String INSTALL = """
             set -eu

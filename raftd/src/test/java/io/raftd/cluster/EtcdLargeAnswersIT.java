@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks a follower for answers that are larger than any buffer of a node. */
+@Tag("gate")
 class EtcdLargeAnswersIT {
     private static final int KEYS = 50;
     private static final int VALUE_BYTES = 500_000;

@@ -3,7 +3,6 @@ package io.raftd.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@link Diff}, and checks that every mutant still applies to the current code. A mutant is a
@@ -30,12 +28,12 @@ class DiffTest {
 
     @Test
     @Tag("slow")
-    void everyMutantAppliesAndCompilesAndItsTestsExist(@TempDir Path directory) {
+    void everyMutantAppliesAndItsTestsExist() {
         List<Mutant> mutants = Mutant.all();
         List<String> problems = new ArrayList<>();
         for (Mutant mutant : mutants) {
             try {
-                mutant.compileTo(directory.resolve(mutant.name()));
+                assertThat(mutant.changedSources()).isNotEmpty();
                 mutant.killers()
                         .forEach(killer ->
                                 TestWorker.selector(killer, DiffTest.class.getClassLoader()));

@@ -107,7 +107,7 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
     /**
      * Returns the new text of each file that this mutant changes, in the packages that it names.
      */
-    private Map<String, String> changedSources() {
+    Map<String, String> changedSources() {
         Map<String, List<String>> sources = new TreeMap<>();
         diffs.forEach(diff -> sources.putAll(readPackage(diff.file())));
         Set<String> changed = new HashSet<>();
