@@ -146,7 +146,7 @@ final class Service {
         note(Phase.STARTING);
         diagnostics.openFile();
         NativeLibraries.unpackInto(config.data());
-        ignored.forEach(IgnoredSignals::handle);
+        ignored.forEach((signal, action) -> IgnoredSignals.handle(signal, action, config.data()));
         DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
         writePid();

@@ -3,6 +3,8 @@ package io.raftd.host;
 import com.sun.jna.NativeLibrary;
 import io.raftd.signals.Signals;
 import io.raftd.text.Advice;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
@@ -19,14 +21,15 @@ public final class IgnoredSignals {
     /**
      * Handles HUP or TERM, or warns that it cannot. This loads one of the {@link NativeLibraries}.
      */
-    public static void handle(String name, Runnable action) {
+    public static void handle(String name, Runnable action, Path data) {
         try {
+            NativeLibraries.unpackJnaInto(data);
             NativeLibrary libc = NativeLibrary.getProcess();
             // The JVM replaces any handler, so a function without effect bridges the gap.
             libc.getFunction("signal")
                     .invokePointer(new Object[] {NUMBERS.get(name), libc.getFunction("getpid")});
             Signals.handle(name, action);
-        } catch (LinkageError e) {
+        } catch (IOException | LinkageError e) {
             LoggerFactory.getLogger(IgnoredSignals.class)
                     .warn(Advice.join(
                             "SIG" + name + " has no effect, because this node's caller ignored it"

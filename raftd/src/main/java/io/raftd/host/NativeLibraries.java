@@ -18,10 +18,18 @@ public final class NativeLibraries {
 
     private NativeLibraries() {}
 
-    /** Sets the directory for the libraries. This must be called before either is first used. */
+    /** Sets the directory for the libraries. This must be called before Netty is first used. */
     public static void unpackInto(Path data) {
         System.setProperty("io.netty.native.workdir", data.resolve(DIRECTORY).toString());
-        System.setProperty("jna.tmpdir", data.resolve(DIRECTORY).toString());
+    }
+
+    /** Does the same for JNA, which keeps the user's cache if the data directory is noexec. */
+    static void unpackJnaInto(Path data) throws IOException {
+        Path directory = Files.createDirectories(data.resolve(DIRECTORY));
+        Path probe = Files.createTempFile(directory, "probe", "");
+        if (probe.toFile().setExecutable(true) && Files.isExecutable(probe)) {
+            System.setProperty("jna.tmpdir", directory.toString());
+        }
     }
 
     /** Removes the directory for the libraries, including files left by an earlier process. */
