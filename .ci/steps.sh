@@ -29,14 +29,16 @@ unchanged() { [[ $(git rev-parse HEAD) == "$commit" && -z $(git status --porcela
 # that has passed on this commit.
 attempt() {
     local name=$1 start=$SECONDS result=FAILED
+    # The release and the soak have different steps of the same name.
+    local record=$passed/${0##*/}-$name
     shift
     step "$name"
-    if [[ ${resume-} && -e $passed/$name ]] && unchanged; then
+    if [[ ${resume-} && -e $record ]] && unchanged; then
         result="passed before"
-    elif rm -f "$passed/$name" && "$@" 2>&1 | tee "$logs/$name.log"; then
+    elif rm -f "$record" && "$@" 2>&1 | tee "$logs/$name.log"; then
         result=passed
         durations "$logs/$name.log"
-        if unchanged; then touch "$passed/$name"; fi
+        if unchanged; then touch "$record"; fi
     fi
     printf '%-12s  %-13s  %3d min\n' "$name" "$result" $(((SECONDS - start) / 60)) >>"$logs/results"
 }
