@@ -56,6 +56,8 @@
     <!-- In a short run, the optimizing compiler costs more than it saves. -->
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
     <process.jvm.compilers>${test.jvm.compilers}</process.jvm.compilers>
+    <!-- A module's choice for the suite "slow" and for -Dtest. The long proofs get all compilers. -->
+    <module.compilers/>
     <!-- A test that hangs fails with a stack trace. -->
     <test.timeout>5m</test.timeout>
     <!-- Whether the tests with the tag "sampled" try only some of their cases. -->
@@ -399,7 +401,7 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <unit.tags>!(${long.proofs})</unit.tags>
         <test.sampled>false</test.sampled>
-        <test.jvm.compilers/>
+        <test.jvm.compilers>${module.compilers}</test.jvm.compilers>
       </properties>
       <build>
         <plugins>
@@ -508,6 +510,7 @@
       <properties>
         <unit.tags>(slow | sampled) &amp; !(${long.proofs})</unit.tags>
         <process.tags>!(smoke | ${long.proofs})</process.tags>
+        <test.jvm.compilers>${module.compilers}</test.jvm.compilers>
         <process.jvm.compilers>-XX:TieredStopAtLevel=1</process.jvm.compilers>
         <test.forks>${module.forks}</test.forks>
         <test.timeout>10m</test.timeout>

@@ -15,7 +15,7 @@
   <properties>
     <!-- This module's tests are short, and spend most of their time waiting. -->
     <module.forks>3</module.forks>
-    <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
+    <module.compilers>-XX:TieredStopAtLevel=1</module.compilers>
   </properties>
 
   <dependencies>

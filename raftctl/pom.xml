@@ -15,7 +15,7 @@
   <properties>
     <!-- This module has many short tests that spend most of their time waiting. -->
     <module.forks>3</module.forks>
-    <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
+    <module.compilers>-XX:TieredStopAtLevel=1</module.compilers>
     <!-- With -DskipTraining, the build creates no start-up archives. -->
     <skipTraining>false</skipTraining>
   </properties>
