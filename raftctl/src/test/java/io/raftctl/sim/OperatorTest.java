@@ -2,6 +2,7 @@ package io.raftctl.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.cli.VerbThread;
 import io.raftd.fixture.Sample;
 import io.raftd.sim.Violation;
 import io.raftd.testing.TestRun;
@@ -12,9 +13,13 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.assertj.core.util.Throwables;
@@ -124,7 +129,7 @@ class OperatorTest {
     private static <K> Set<K> run(long first, int seeds, LongFunction<Set<K>> one) {
         Set<K> seen = ConcurrentHashMap.newKeySet();
         Map<Long, String> broken = new ConcurrentSkipListMap<>();
-        LongStream.range(first, first + seeds).parallel().forEach(seed -> {
+        onAllCores(LongStream.range(first, first + seeds), seed -> {
             try {
                 seen.addAll(one.apply(seed));
             } catch (Violation violation) {
@@ -134,6 +139,23 @@ class OperatorTest {
         });
         assertThat(broken).as("the seeds that break a promise; see %s", REPORTS).isEmpty();
         return seen;
+    }
+
+    /** On other threads, verbs take over SIGINT and SIGTERM, which then cannot end the search. */
+    private static void onAllCores(LongStream seeds, LongConsumer one) {
+        ExecutorService cores = Executors.newFixedThreadPool(
+                Runtime.getRuntime().availableProcessors(),
+                work -> new VerbThread(() -> {
+                    work.run();
+                    return 0;
+                }));
+        try {
+            seeds.mapToObj(seed -> CompletableFuture.runAsync(() -> one.accept(seed), cores))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } finally {
+            cores.shutdownNow();
+        }
     }
 
     private static void report(long seed, Violation violation) {
