@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,12 @@ record Election(
      */
     @Nullable
     Long waitedMs() {
+        return waitedMs(contact -> true);
+    }
+
+    /** Like {@link #waitedMs()}, but by only some of the contacts. */
+    @Nullable
+    Long waitedMs(Predicate<Contact> counts) {
         Long startMs = startMs();
         if (isTransfer() || electionMs == null || startMs == null) {
             return electionMs;
@@ -113,6 +120,7 @@ record Election(
         long votingMs = Math.max(0, timeMs - startMs);
         return contacts().stream()
                 .filter(contact -> contact.leader != null && votes.contains(contact.node))
+                .filter(counts)
                 .map(contact -> contact.silentMs + votingMs)
                 .filter(ms -> ms < Outage.SHORTEST_MS)
                 .min(Long::compare)

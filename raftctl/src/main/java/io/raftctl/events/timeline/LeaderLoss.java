@@ -104,7 +104,7 @@ final class LeaderLoss {
     /** Returns the date of the loss, or null if the journals do not decide it. */
     private @Nullable Long date() {
         Long provenMs = earliestProof();
-        Long waitedMs = next == null ? null : next.waitedMs();
+        Long waitedMs = next == null ? null : next.waitedMs(each -> !isWithOlderLeader(each));
         if (next == null
                 || waitedMs == null
                 || next.skipsLeaderSince(former)
@@ -115,6 +115,17 @@ final class LeaderLoss {
         // A leader that is told to stop leads on while it hands over, unless that takes long.
         long graceMs = isTransfer() ? WAKING_MS : 0;
         return provenMs != null && provenMs + graceMs < heardMs ? provenMs : (Long) heardMs;
+    }
+
+    /** A voter that slept through this leader's term wakes up to its predecessor's messages. */
+    private boolean isWithOlderLeader(Election.Contact contact) {
+        if (former.leader().equals(contact.leader())) {
+            return false;
+        }
+        long readMs =
+                contact.source().happenedMs() - journals.ahead(contact.node()) - contact.silentMs();
+        return contact.source().term() == former.term() + 1
+                || pausesBefore(contact.node(), readMs).findAny().isPresent();
     }
 
     /** Returns the earliest of the times by which the leader was certainly lost, or null. */

@@ -444,6 +444,28 @@ class OutageTest {
                 .startsWith("12 s | n2 was paused; n3 was paused |");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void voterThatWakesUpToAnOlderLeaderHidesNoOutage(int term) {
+        journals.silence("n2", 1, "n1", 1000);
+        elect("n2", "n1");
+        journals.follows("n1", "n2", 2)
+                .pause(5000)
+                .silence("n1", 2, "n2", 1000)
+                .pause(30_000)
+                .event("n3", "paused", 1, "pausedMs", 40_000)
+                .pause(1000)
+                .silence("n1", 2, "n2", 32_000)
+                .campaigns("n1", term, false)
+                .cast("n3", "n1", term, null, "n1", 1000, false)
+                .wins("n1", term, 2, "n1", "n3");
+
+        assertThat(stories(journals.of("n1", "n3")))
+                .singleElement()
+                .asString()
+                .contains("n3 was paused");
+    }
+
     @Test
     void pauseOfAReplacedLeaderIsNoOutageEvenIfItNeverSteppedDown() {
         journals.silence("n2", 1, "n1", 1000);
