@@ -40,7 +40,6 @@ class SizesIT {
 
     @Test
     void aTenthOnASlowDisk() throws IOException {
-
         run(KEYS / 10, SizedCluster.Hardware.SLOW_DISK);
     }
 

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -222,7 +223,7 @@ public final class Simulator {
         faultCounts.merge(fault, 1L, Long::sum);
     }
 
-    CrashPoints crashPoints() {
+    public CrashPoints crashPoints() {
         return crashPoints;
     }
 
@@ -529,6 +530,7 @@ public final class Simulator {
             timeline.add("", "peace");
             List.copyOf(activeFaults).forEach(FaultInstance::end);
             activeFaults.clear();
+            crashPoints.aimAt(Set.of());
             network.heal();
             network.forgetRepeated();
             quality(SimPlan.Network.GOOD);

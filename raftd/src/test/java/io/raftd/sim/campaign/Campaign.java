@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +29,24 @@ final class Campaign {
 
     /**
      * Simulates one seed after another, until the totals satisfy {@code enough} or no seeds are
-     * left. The first violation of an invariant stops all workers. {@link Reproduction} then
-     * minimizes and reports the failing run.
+     * left. The first violation of an invariant stops all workers.
      */
     static RunStatistics run(
             PrimitiveIterator.OfLong seeds, int threads, Predicate<RunStatistics> enough) {
+        return run(seeds, threads, Campaign::simulate, enough);
+    }
+
+    static RunStatistics run(
+            PrimitiveIterator.OfLong seeds,
+            int threads,
+            Function<SimPlan, RunStatistics> simulation,
+            Predicate<RunStatistics> enough) {
         Campaign campaign = new Campaign(seeds, enough);
         ExecutorService workers = Executors.newFixedThreadPool(threads);
         try {
             List<Future<?>> all = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
-                all.add(workers.submit(campaign::work));
+                all.add(workers.submit(() -> campaign.work(simulation)));
             }
             for (Future<?> worker : all) {
                 worker.get();
@@ -55,17 +63,23 @@ final class Campaign {
         }
     }
 
-    private void work() {
+    /** Runs a plan. If it fails, {@link Reproduction} minimizes and reports it. */
+    static RunStatistics simulate(SimPlan plan) {
+        try {
+            return new Simulator(plan).runPlan();
+        } catch (Violation violation) {
+            throw Reproduction.of(plan, Reproduction::simulate).write();
+        }
+    }
+
+    private void work(Function<SimPlan, RunStatistics> simulation) {
         for (Long seed = next(); seed != null; seed = next()) {
-            SimPlan plan = SimPlan.random(seed);
-            RunStatistics one;
             try {
-                one = new Simulator(plan).runPlan();
-            } catch (Violation violation) {
+                add(simulation.apply(SimPlan.random(seed)));
+            } catch (AssertionError failure) {
                 stop();
-                throw Reproduction.of(plan, Reproduction::simulate).write();
+                throw failure;
             }
-            add(one);
         }
     }
 

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Simulates until every fault and every crash point has occurred, for the {@link GateReport}. */
+/** Simulates until every fault has occurred, with a crash at every point that a node reaches. */
 @Tag("gate")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class GateTest {
-    private static final int LEAST_SEEDS = 200;
-    private static final int MOST_SEEDS = 5_000;
+    private static final int LEAST_RUNS = 300;
+    private static final int MOST_RUNS = 5_000;
 
     @Test
     void invariantsHoldUnderEveryFaultAndCrash() {
@@ -22,8 +22,9 @@ class GateTest {
         RunStatistics totals = Campaign.run(
                 Seeds.from(TestRun.seed(1)),
                 Runtime.getRuntime().availableProcessors(),
-                t -> t.runs() >= MOST_SEEDS
-                        || t.runs() >= LEAST_SEEDS
+                new AimedCrashes()::simulate,
+                t -> t.runs() >= MOST_RUNS
+                        || t.runs() >= LEAST_RUNS
                                 && t.missing().isEmpty()
                                 && t.uncoveredCrashPoints().isEmpty());
         GateReport.section(

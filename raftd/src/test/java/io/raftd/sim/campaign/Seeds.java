@@ -20,7 +20,7 @@ final class Seeds {
     static String describe(RunStatistics totals, long tookNs) {
         double seconds = tookNs / 1e9;
         return """
-                %,d seeds, %,d events, %,.0f virtual s in %,.0f s; no violation
+                %,d runs, %,d events, %,.0f virtual s in %,.0f s; no violation
                 %,d requests done, %,d of unknown outcome
                 faults: %s
                 deaths: %s""".formatted(

@@ -46,6 +46,13 @@ class SimulationTest {
     private static void replay(SimPlan drawn) {
         String only = System.getProperty("sim.faults");
         SimPlan plan = only == null ? drawn : drawn.withFaults(faults(only));
+        String crashes = System.getProperty("sim.crashes");
+        if (crashes != null) {
+            Set<String> points = Set.of(crashes.split(",", -1));
+            assertThat(AimedCrashes.crashAt(plan, points).uncoveredCrashPoints())
+                    .doesNotContainAnyElementsOf(points);
+            return;
+        }
         Violation violation = Reproduction.simulate(plan);
         if (violation != null) {
             throw new Reproduction(drawn, plan, violation).write();

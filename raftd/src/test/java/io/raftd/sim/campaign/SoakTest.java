@@ -28,11 +28,13 @@ class SoakTest {
 
     @Test
     void invariantsHoldForManySeeds() {
-
         long start = System.nanoTime();
         long[] nextLine = {start};
         RunStatistics totals = Campaign.run(
-                Seeds.from(TestRun.freshSeed()), Runtime.getRuntime().availableProcessors(), t -> {
+                Seeds.from(TestRun.freshSeed()),
+                Runtime.getRuntime().availableProcessors(),
+                new AimedCrashes()::simulate,
+                t -> {
                     long now = System.nanoTime();
                     if (now >= nextLine[0]) {
                         nextLine[0] = now + TimeUnit.MINUTES.toNanos(1);

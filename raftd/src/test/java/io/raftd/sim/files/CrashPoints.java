@@ -2,8 +2,10 @@ package io.raftd.sim.files;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -24,6 +26,8 @@ public final class CrashPoints {
         ARCHIVED,
         SET_ASIDE,
         HIDDEN,
+        HISTORY,
+        COMMIT_HINT,
         DIRECTORY;
 
         static Kind of(String file) {
@@ -39,6 +43,9 @@ public final class CrashPoints {
             if (file.endsWith(".tmp")) {
                 return TEMPORARY;
             }
+            if (file.startsWith("history/")) {
+                return HISTORY;
+            }
             if (file.endsWith(".log")) {
                 return SEGMENT;
             }
@@ -48,9 +55,12 @@ public final class CrashPoints {
             if (file.endsWith(".part")) {
                 return STAGED;
             }
-            return file.equals("identity")
-                    ? IDENTITY
-                    : file.equals("hardstate") ? HARD_STATE : DIRECTORY;
+            return switch (file) {
+                case "identity" -> IDENTITY;
+                case "hardstate" -> HARD_STATE;
+                case "commit" -> COMMIT_HINT;
+                default -> DIRECTORY;
+            };
         }
     }
 
@@ -59,6 +69,22 @@ public final class CrashPoints {
 
     /** The number of crashes at each point that has been reached. */
     private final Map<Operation, Map<Kind, Long>> deaths = new EnumMap<>(Operation.class);
+
+    private Set<String> aims = Set.of();
+
+    /** Crashes the first process that reaches each named point. Replaces earlier aims. */
+    public void aimAt(Set<String> points) {
+        aims = new HashSet<>(points);
+    }
+
+    /** Returns true once for each point of {@link #aimAt}. */
+    boolean takeAim(Operation operation, String file) {
+        return !aims.isEmpty() && aims.remove(name(operation, Kind.of(file)));
+    }
+
+    private static String name(Operation operation, Kind kind) {
+        return operation + " " + kind;
+    }
 
     void count(Operation operation, String file, boolean death) {
         deaths.computeIfAbsent(operation, o -> new EnumMap<>(Kind.class))
@@ -77,7 +103,7 @@ public final class CrashPoints {
     public Map<String, Long> deaths() {
         Map<String, Long> byName = new TreeMap<>();
         deaths.forEach((operation, kinds) ->
-                kinds.forEach((kind, times) -> byName.put(operation + " " + kind, times)));
+                kinds.forEach((kind, times) -> byName.put(name(operation, kind), times)));
         return byName;
     }
 }

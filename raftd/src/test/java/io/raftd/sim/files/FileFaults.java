@@ -124,6 +124,7 @@ public final class FileFaults {
 
     private boolean dies(Operation operation, String file) {
         boolean dies = operations++ == killAt
+                || points.takeAim(operation, file)
                 || (killAtNext != null
                         && operation == killAtNext.operation()
                         && Kind.of(file) == killAtNext.kind());
