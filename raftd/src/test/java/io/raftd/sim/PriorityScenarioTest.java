@@ -40,6 +40,13 @@ class PriorityScenarioTest {
                 .toList();
     }
 
+    private void dropEntriesTo(SimNode node) {
+        cluster.network()
+                .drop(m -> m instanceof AppendEntries a
+                        && a.to().equals(replica(node))
+                        && !a.entries().isEmpty());
+    }
+
     @Case("S34/priority")
     @Test
     void leadershipMovesOnceToTheHighestPriorityAfterTenSeconds() {
@@ -95,10 +102,7 @@ class PriorityScenarioTest {
         SimNode behind = cluster.followers().get(1);
         zero.prioritize(0);
         behind.prioritize(100);
-        cluster.network()
-                .drop(m -> m instanceof AppendEntries a
-                        && a.to().equals(replica(behind))
-                        && !a.entries().isEmpty());
+        dropEntriesTo(behind);
         cluster.write();
         leader.kill();
         awaitLeader(zero, 3 * LONGEST_TIMEOUT);
@@ -166,6 +170,20 @@ class PriorityScenarioTest {
 
         cluster.transfer(cluster.leader(), null);
         awaitLeader(other, SECOND);
+    }
+
+    @Test
+    void aNodeThatHasLaggedMustKeepUpBeforeItIsHandedLeadership() {
+        SimNode lagging = cluster.followers().get(0);
+        lagging.prioritize(100);
+        dropEntriesTo(lagging);
+        cluster.write();
+        cluster.run(20 * SECOND);
+
+        cluster.network().drop(m -> false);
+        cluster.run(8 * SECOND);
+        assertThat(transferTimes(lagging)).isEmpty();
+        awaitLeader(lagging, HANDS_ON_WITHIN);
     }
 
     @Test
