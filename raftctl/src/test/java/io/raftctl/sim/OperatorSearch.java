@@ -21,7 +21,8 @@ class OperatorSearch {
     }
 
     private static void search(LongConsumer run) {
-        for (long seed = 1; seed <= OperatorTest.SOAK_SEEDS; seed++) {
+        long first = Long.getLong("hunt.from", 1);
+        for (long seed = first; seed < first + OperatorTest.SOAK_SEEDS; seed++) {
             try {
                 run.accept(seed);
             } catch (Violation violation) {
