@@ -18,16 +18,17 @@ class SimulationTraceTest {
     @Test
     @Tag("slow")
     void seedProducesSameRunOnAnyJvm() throws Exception {
-        assertThat(traces(SEEDS)).hasSize(SEEDS).doesNotHaveDuplicates();
+        assertThat(traces(1, SEEDS)).hasSize(SEEDS).doesNotHaveDuplicates();
     }
 
     /**
-     * Runs seeds 1 to {@code seeds} on two JVMs. Checks that the trace hashes match, and returns
-     * the hashes.
+     * Runs consecutive seeds on two JVMs. Checks that the trace hashes match, and returns the
+     * hashes.
      */
-    static List<String> traces(int seeds) {
-        List<String> one = printed(seeds, "-ea", "-XX:+UseParallelGC");
+    static List<String> traces(long first, int seeds) {
+        List<String> one = printed(first, seeds, "-ea", "-XX:+UseParallelGC");
         List<String> other = printed(
+                first,
                 seeds,
                 "-ea",
                 "-XX:+UseSerialGC",
@@ -42,9 +43,9 @@ class SimulationTraceTest {
         return one;
     }
 
-    private static List<String> printed(int seeds, String... flags) {
+    private static List<String> printed(long first, int seeds, String... flags) {
         return Subprocess.of(Subprocess.java(TracePrinter.class, flags))
-                .with(Integer.toString(seeds))
+                .with(Integer.toString(seeds), Long.toString(first))
                 .errors(Redirect.INHERIT)
                 .succeed()
                 .lines()

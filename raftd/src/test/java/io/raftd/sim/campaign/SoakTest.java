@@ -20,7 +20,7 @@ class SoakTest {
 
     @Test
     void seedProducesSameRunOnAnyJvm() throws Exception {
-        List<String> traces = SimulationTraceTest.traces(TRACES);
+        List<String> traces = SimulationTraceTest.traces(TestRun.freshSeed(), TRACES);
         GateReport.section(
                 "3-traces", "## Traces\n\n%d seeds: equal on two JVMs".formatted(traces.size()));
         assertThat(traces).hasSize(TRACES);
