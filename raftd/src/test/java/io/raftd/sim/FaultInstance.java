@@ -80,6 +80,15 @@ final class FaultInstance {
         });
     }
 
+    /** Runs the action whenever the node crashes in a file operation, until the fault ends. */
+    void whenDead(SimNode node, Runnable action) {
+        node.whenDead(() -> {
+            if (!over) {
+                action.run();
+            }
+        });
+    }
+
     /** Runs the action repeatedly until the fault ends, with a pause before each run. */
     void repeat(LongSupplier pause, Runnable action) {
         world.events().after(pause.getAsLong(), () -> {

@@ -30,7 +30,7 @@ final class ForcedInstalls {
         ForcedInstalls operator = new ForcedInstalls(fault, node, installed);
         fault.repeat(fault.about(2 * fault.world().settings().heartbeat()), operator::demand);
         if (fault.random().withProbability(0.5)) {
-            node.whenDead(() -> {
+            fault.whenDead(node, () -> {
                 if (fault.random().withProbability(0.5)) {
                     node.losePower();
                 }

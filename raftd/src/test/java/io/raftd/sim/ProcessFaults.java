@@ -73,7 +73,7 @@ final class ProcessFaults {
     static void deathAtAWrite(FaultInstance fault) {
         SimNode node = fault.victim();
         SeededRandom random = fault.random();
-        node.whenDead(() -> {
+        fault.whenDead(node, () -> {
             fault.tookEffect();
             if (random.withProbability(0.5)) {
                 node.losePower();
@@ -171,10 +171,10 @@ final class ProcessFaults {
 
     private static void dieTwice(
             FaultInstance fault, SimNode node, Point first, Runnable between, Point second) {
-        node.whenDead(() -> {
+        fault.whenDead(node, () -> {
             fault.tookEffect();
             between.run();
-            node.whenDead(() -> {});
+            fault.whenDead(node, () -> {});
             node.files().faults().killAtNext(second);
         });
         node.files().faults().killAtNext(first);
@@ -187,7 +187,7 @@ final class ProcessFaults {
     static void deathInRecovery(FaultInstance fault) {
         SimNode node = fault.victim();
         node.losePower();
-        node.whenDead(fault::tookEffect);
+        fault.whenDead(node, fault::tookEffect);
         node.files().faults().killAfter(fault.random().below(12));
         node.startIfDown();
         node.cancelCrash();

@@ -139,7 +139,7 @@ public final class SimDamage {
     }
 
     /**
-     * Drops a damaged log, as {@code raftctl log rebuild} does. The first attempt may crash and be
+     * Drops a damaged log, as {@code raftctl log rebuild} does. An attempt may crash and be
      * repeated. Returns false, without changes, if a rebuild is unnecessary or impossible.
      */
     boolean dropLog(ReplicaId self, SeededRandom by) {
@@ -149,21 +149,24 @@ public final class SimDamage {
         }
         boolean begun = LogRebuild.find(files).verdict() == Verdict.READY;
         if (begun) {
-            try {
-                LogRebuild.find(files).run(files);
-            } catch (Crash cutShort) {
-                node.note("dies while its log is dropped");
-                files.faults().cancelKill();
-                files.losePower();
-                LogRebuild again = LogRebuild.find(files);
-                if (again.verdict() == Verdict.READY) {
-                    again.run(files);
-                }
-            }
+            rebuild();
             droppedLog(self);
         }
         files.faults().cancelKill();
         return begun;
+    }
+
+    private void rebuild() {
+        try {
+            LogRebuild.find(files).run(files);
+        } catch (Crash cutShort) {
+            node.note("dies while its log is dropped");
+            files.faults().cancelKill();
+            files.losePower();
+            if (LogRebuild.find(files).verdict() == Verdict.READY) {
+                rebuild();
+            }
+        }
     }
 
     /** Records that an operator has dropped the log. */

@@ -45,6 +45,20 @@ class SimulatorTest {
     }
 
     @Test
+    void faultThatHasEndedIgnoresLaterCrash() {
+        Simulator world = new Simulator(SimPlan.calm(1, 1).withClients(3), 100_000);
+        world.start();
+        world.settle();
+        world.inject(Fault.DEATH_AT_A_WRITE, world.random());
+        world.endAllFaults();
+
+        world.nodes().get(0).files().faults().killAfter(0);
+        world.run(2 * SimPlan.SECOND);
+
+        assertThat(world.timeline().toString()).containsOnlyOnce("has died");
+    }
+
+    @Test
     void detectsDiskThatIgnoresFsync() {
         Simulator world = new Simulator(SimPlan.calm(1, 3).withClients(3));
         world.start();
