@@ -129,6 +129,22 @@ class BorrowedValuesTest extends HistoryModel {
         assertThat(node.disk.used()).isLessThanOrEqualTo(2 * FiledStore.FILE);
     }
 
+    /** Each change fills a chunk, and half of the spare heap describes 1,000 chunks. */
+    @ParameterizedTest
+    @CsvSource({"4, 20, 1000", "5, 1, 999", "5, 20, 980", "5, 200, 1000"})
+    void limitOfTheHeapCostsTheOldestChunksAndTheirBorrowers(
+            int featureLevel, int count, int kept) {
+        level = featureLevel;
+        start(true);
+        overwrite(count, 1200 / count, 2048);
+        node.finishJobs();
+        history().limitHeap(() -> 160_000);
+        history().check();
+        node.finishJobs();
+        assertThat(verify(node)).isEqualTo(revision - kept + 1);
+        assertThat(node.warnings).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource(Damage.class)
     void damageToALenderCostsItsBorrowersAndNoLaterChange(Damage damage) {

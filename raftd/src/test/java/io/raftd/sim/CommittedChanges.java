@@ -87,6 +87,19 @@ final class CommittedChanges {
                 .sum();
     }
 
+    /**
+     * Returns the oldest revision that wrote a value which the revisions {@code from} to
+     * {@code through} replace, or else {@code through}.
+     */
+    long oldestLender(long from, long through) {
+        return byRevision.subMap(from, through + 1).values().stream()
+                .flatMap(List::stream)
+                .map(Change::previous)
+                .filter(old -> old != null && old.value().length > 0)
+                .mapToLong(Item::modRevision)
+                .reduce(through, Math::min);
+    }
+
     /** Returns the keys at a revision of the history, or null if they are not known here. */
     @Nullable
     List<Item> keysAt(long revision) {

@@ -19,6 +19,9 @@ final class SimHistory {
     /** How many chunks of 80 bytes fit into half of the heap for old data. */
     private static final long MOST_CHUNKS = ServiceBounds.STORE.leastSpare() / 2 / 80;
 
+    private static final int CHUNKS_IN_BUFFER = 16;
+    private static final int LEAST_CHANGE_BYTES = 256;
+
     private final Simulator world;
     private final CommittedChanges committed;
     private final HistoryPolicy policy;
@@ -89,19 +92,33 @@ final class SimHistory {
     }
 
     /** Returns the revision from which every node must have the changes. */
-    long oldest() {
+    private long oldest() {
         return Math.max(committed.totals().oldest(), excused + 1);
     }
 
-    void check(StoreReader store) {
-        if (store.oldestRetained() > oldest()
-                && committed.countFrom(store.oldestRetained()) >= MOST_CHUNKS) {
-            excused = store.oldestRetained() - 1;
+    /** Returns whether a node has a cause to lack the changes before a revision, and notes it. */
+    boolean mayStartAt(long revision) {
+        if (revision > oldest() && exceedsHeap(revision - 1)) {
+            excused = revision - 1;
         }
+        return revision <= oldest();
+    }
+
+    /**
+     * Returns whether the heap may be unable to describe all that a revision needs. A revision is
+     * lost with its chunk, and a chunk with any change that it borrows from.
+     */
+    private boolean exceedsHeap(long revision) {
+        long changesInChunk = bufferBytes / CHUNKS_IN_BUFFER / LEAST_CHANGE_BYTES;
+        long needed = committed.oldestLender(revision - changesInChunk + 1, revision);
+        return committed.countFrom(needed) > MOST_CHUNKS;
+    }
+
+    void check(StoreReader store) {
         Violation.unless(
                 !world.plan().coordination()
                         || !store.keepsHistory()
-                        || store.oldestRetained() <= oldest(),
+                        || mayStartAt(store.oldestRetained()),
                 "History: a node has lost the changes before revision %d without a cause",
                 store.oldestRetained());
     }

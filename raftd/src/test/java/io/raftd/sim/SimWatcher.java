@@ -163,8 +163,7 @@ final class SimWatcher {
         public void compacted(long oldest) {
             send(() -> {
                 Violation.unless(
-                        next < oldest
-                                && oldest <= world.coordination().history().oldest(),
+                        next < oldest && world.coordination().history().mayStartAt(oldest),
                         "Watch: %s skips from revision %d to %d without need",
                         node.id(),
                         next,
