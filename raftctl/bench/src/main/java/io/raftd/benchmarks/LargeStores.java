@@ -32,6 +32,12 @@ final class LargeStores {
                 try (Cluster cluster = new Cluster(raftd, directory)) {
                     write(raftd, cluster, keys);
                     restart(raftd, cluster);
+                } catch (IOException e) {
+                    if (version.equals(versions.get(0))) {
+                        throw e;
+                    }
+                    // A fault of an older version must not cost the whole table.
+                    System.err.println(name + ": some figures are missing: " + e.getMessage());
                 }
             }
         }
