@@ -155,13 +155,16 @@ final class Obstacles {
 
     /**
      * Returns whether one node answered the other soon after a silence. The journals then do not
-     * decide between the link and a pause that was too short to be recorded.
+     * decide between the link and a pause that was too short to be recorded. If the journal of
+     * {@code other} is missing, an answer that was sent to it may have arrived, and so counts.
      */
     private boolean spokeSoon(String one, String other, long silentMs) {
+        boolean missing = !journals.covers(other, silentMs);
         return journals.events().stream()
                 .filter(e -> silentMs < e.timeMs() && e.timeMs() <= silentMs + BRIEF_MS)
                 .anyMatch(e -> one.equals(e.node()) && other.equals(e.voter())
-                        || other.equals(e.node()) && one.equals(e.voter()));
+                        || other.equals(e.node()) && one.equals(e.voter())
+                        || missing && one.equals(e.voter()) && other.equals(e.candidate()));
     }
 
     /**

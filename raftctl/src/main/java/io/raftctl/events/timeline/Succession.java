@@ -137,7 +137,7 @@ final class Succession {
         Stalls stalls = new Stalls(
                 former, e -> next != null && journals.has(e) && journals.timeMs(e) > next.timeMs());
         List<Outage> outages = new ArrayList<>(stalls.ended());
-        Outage stall = stalls.open();
+        Outage stall = stalledOnWaking(stalls) ? null : stalls.open();
         if (stall != null && next != null) {
             outages.add(stall.followedBy(vacancy(), stalls.openUntil(next.timeMs(), journals)));
         } else if (stall != null) {
@@ -146,6 +146,15 @@ final class Succession {
             outages.add(vacancy);
         }
         return outages;
+    }
+
+    /** Returns whether the leader's last stall began only after the pause that ended its term. */
+    private boolean stalledOnWaking(Stalls stalls) {
+        if (stalls.open() == null || vacancy == null || loss.fate() != Kind.PAUSED) {
+            return false;
+        }
+        Long beforeLossMs = stalls.openUntil(loss.timeMs(), journals);
+        return beforeLossMs != null && beforeLossMs < 0;
     }
 
     private boolean isOutage() {

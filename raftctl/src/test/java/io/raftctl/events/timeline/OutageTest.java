@@ -160,6 +160,29 @@ class OutageTest {
                 .containsExactly("12 s | n1 was paused | n1 ran again; n1 was elected");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 90_000, -90_000})
+    void stallThatALeaderNoticesAsItWakesDoesNotHideItsPause(long skewMs) {
+        journals.skew("n3", skewMs).event("n1", "paused", 1, "pausedMs", 12_000);
+        reports(false, 0, "diskFull", "n1");
+        stepsDown();
+        elect("n3", "n1");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("12 s | n1 was paused | n1 ran again; n3 was elected");
+    }
+
+    @Test
+    void stallBeforeAPauseBeginsTheOutage() {
+        reports(false, 0, "diskFull", "n1").pause(20_000);
+        stepsDown().event("n1", "paused", 1, "pausedMs", 12_000);
+        elect("n3", "n1");
+
+        assertThat(stories(journals.all()))
+                .containsExactly(
+                        "20 s | n1's disk was full | n1 was paused | n1 ran again; n3 was elected");
+    }
+
     @Test
     void messagesThatWaitedForPausedVotersDoNotHideTheOutage() {
         stepsDown()
@@ -304,6 +327,16 @@ class OutageTest {
         elect("n1", "n3");
 
         assertThat(stories(journals.all()))
+                .containsExactly("10 s | n3 was paused | n3 ran again; n1 was elected");
+    }
+
+    @Test
+    void voterWithoutJournalIsNotBlamedIfItAskedForVotesAtOnce() {
+        stepsDown().event("n1", "prevote", 2, "candidate", "n2", "voter", "n1");
+        journals.pause(10_000).event("n3", "paused", 1, "pausedMs", 11_000);
+        elect("n1", "n3");
+
+        assertThat(stories(journals.of("n1", "n3")))
                 .containsExactly("10 s | n3 was paused | n3 ran again; n1 was elected");
     }
 
