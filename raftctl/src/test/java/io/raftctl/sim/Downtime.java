@@ -131,7 +131,7 @@ final class Downtime {
                 open = new Period();
                 open.from = now;
                 open.firstTerm = term;
-                open.witnesses.addAll(working);
+                working.stream().filter(truth::isVoter).forEach(open.witnesses::add);
                 // The leader may not have missed them yet when it lost the last voter.
                 world.nodes().stream()
                         .filter(node -> node.starts() > 1
