@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows one node's passes over snapshot files, during which its other figures stand still. */
 public final class SnapshotWatch {
+    /** More passes than one transfer needs, even if it must replace a damaged snapshot first. */
+    private static final int MAX_PASSES = 8;
+
     private long counted = -1;
+    private long doneBytes;
+    private int passes;
 
     /** The node's newest snapshot when the wait began. */
     private long snapshotIndex = -1;
@@ -19,11 +24,12 @@ public final class SnapshotWatch {
     /** Begins a new wait, because what the caller waits for has made progress. */
     public void reset() {
         snapshotIndex = -1;
+        passes = 0;
     }
 
     /**
-     * Returns whether the node has got further since the last call. Only one new snapshot counts
-     * for each wait, because a busy node would otherwise hide a stall forever.
+     * Returns whether the node has got further since the last call. Only one new snapshot and a few
+     * passes count for each wait, because a busy node would otherwise hide a stall forever.
      */
     public boolean hasAdvanced(@Nullable NodeView node) {
         Status status = node == null ? null : node.status();
@@ -33,9 +39,19 @@ public final class SnapshotWatch {
         snapshotIndex = snapshotIndex < 0 ? status.getSnapshotIndex() : snapshotIndex;
         long before = counted;
         counted = status.getSnapshotWrittenBytes();
-        return before >= 0
+        boolean worked = before >= 0
                 && counted != before
                 && (status.getSnapshotIndex() == snapshotIndex || isLoading(node));
+        passes += worked && hasEndedAPass(status) ? 1 : 0;
+        doneBytes = status.getSnapshotWork().getDoneBytes();
+        return worked && passes <= MAX_PASSES;
+    }
+
+    /** Release 1.1 counts bytes, but does not report the pass that is in progress. */
+    private boolean hasEndedAPass(Status status) {
+        return status.hasSnapshotWork()
+                ? status.getSnapshotWork().getDoneBytes() < doneBytes
+                : !status.getVersion().startsWith("1.1.");
     }
 
     public static boolean isLoading(@Nullable NodeView node) {

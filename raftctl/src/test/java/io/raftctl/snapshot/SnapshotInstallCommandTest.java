@@ -124,6 +124,22 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
+    void passThatKeepsStartingOverIsNoProgress() {
+        AtomicLong loaded = new AtomicLong();
+        cluster.lag(cluster.node(3), 10);
+        reporting(status -> status.getNode().equals("n3") && loaded.incrementAndGet() < 60
+                ? status.setSnapshotWrittenBytes(loaded.get())
+                        .setSnapshotWork(SnapshotTransfer.newBuilder()
+                                .setKind("loading")
+                                .setDoneBytes(60 - loaded.get()))
+                : status);
+
+        Result result = cluster.cli().run("snapshot", "install", "n3", "--stall-timeout", "500ms");
+
+        assertThat(result.exit()).as(result.err()).isEqualTo(5);
+    }
+
+    @Test
     void leaderOfAnOlderReleaseIsNotForced() {
         Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
 
