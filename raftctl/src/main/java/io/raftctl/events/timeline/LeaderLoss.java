@@ -97,7 +97,9 @@ final class LeaderLoss {
                 && e.timeMs() - silentMs
                         >= former.timeMs() - journals.ahead(former.leader()) - WAKING_MS) {
             contacts.put(e.node(), e.timeMs() - silentMs);
-            goneMs = e.isLeaderGone() ? (Long) (e.timeMs() - silentMs) : goneMs;
+            // A removed leader hands over as it leaves.
+            boolean gone = e.isLeaderGone() || isRemoved() && e.isTransfer();
+            goneMs = gone ? (Long) (e.timeMs() - silentMs) : goneMs;
         }
     }
 
