@@ -105,6 +105,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                 new Order(
                         "member update " + node.id() + " " + node.address(),
                         () -> !truth.answers(node)
+                                || isFoundWhileLeaving(node)
                                 || truth.member(node) != null
                                         && requireNonNull(truth.member(node))
                                                 .address()
@@ -112,6 +113,17 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                         sound,
                         node);
         };
+    }
+
+    /** A leaving voter has no address to change. The others only stop trying its old one. */
+    private boolean isFoundWhileLeaving(SimNode node) {
+        var replica = requireNonNull(node.status()).self();
+        return truth.configurations().anyMatch(c -> c.removed().contains(replica))
+                && truth.world().nodes().stream()
+                        .filter(truth::answers)
+                        .flatMap(other -> other.unreached().stream())
+                        .filter(tried -> tried.replica().equals(replica))
+                        .allMatch(tried -> tried.address().equals(node.address()));
     }
 
     /** Exit 0 speaks of the disk that answers under a name. If none does, the name is enough. */
