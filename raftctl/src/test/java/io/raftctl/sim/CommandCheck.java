@@ -4,10 +4,12 @@ import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
+import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -75,6 +77,10 @@ final class CommandCheck {
         boolean hadRoom = world.leader() != null && !isFull();
         List<Member> voters = truth.voters();
         long fullLogs = truth.fullLogs();
+        boolean tookWrites = ElectionInvariants.isMajority(truth.committed(), voter -> {
+            NodeStatus status = world.node(voter.node()).status();
+            return status == null || !status.alarms().full();
+        });
         startedAt = world.events().now();
         Workstation.Result result = raftctl.run(words, patience);
         Violation.unless(
@@ -102,6 +108,7 @@ final class CommandCheck {
         } else if (changes > changesBefore && !overtaken
                 || result.exit() == 0
                         && order.words().contains("transfer")
+                        && tookWrites
                         && result.json().get("changed").getAsBoolean()) {
             checkCommits(result);
             Violation.unless(
