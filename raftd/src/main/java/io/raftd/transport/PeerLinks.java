@@ -518,11 +518,23 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         callBacks.values().forEach(s -> s.link.flush());
     }
 
-    /** Returns why each disconnected peer is so. Its address is the one that this node tries. */
+    /**
+     * Returns why each disconnected peer is so. Its address is the one that this node tries.
+     * Without a leader, an unknown caller counts too, because it may be a new voter that needs an
+     * answer.
+     */
     @Override
     public Map<Member, String> problems() {
         Map<Member, String> problems = new LinkedHashMap<>();
-        new TreeMap<>(peers).forEach((peer, link) -> {
+        Map<ReplicaId, PeerLink> needed = new TreeMap<>(peers);
+        callBacks.forEach((caller, callBack) -> {
+            if (callBack.link.hasFailed()
+                    && announced.containsKey(caller)
+                    && dialer.local().status().get().leader() == null) {
+                needed.putIfAbsent(caller, callBack.link);
+            }
+        });
+        needed.forEach((peer, link) -> {
             String problem = link.problem();
             if (problem != null) {
                 problems.put(new Member(peer, link.address()), problem);

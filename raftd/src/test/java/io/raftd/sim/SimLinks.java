@@ -148,13 +148,19 @@ final class SimLinks {
     Map<Member, String> problems() {
         Map<Member, String> problems = new LinkedHashMap<>();
         links.forEach((peer, link) -> {
-            if (link.configured != null && !isOpen(peer)) {
+            if ((link.configured != null || isUnansweredCaller(link)) && !isOpen(peer)) {
                 problems.put(
                         new Member(peer, link.address),
                         Objects.requireNonNullElse(link.problem, "no answer yet"));
             }
         });
         return problems;
+    }
+
+    private boolean isUnansweredCaller(Link link) {
+        return link.problem != null
+                && isCalling(link)
+                && requireNonNull(owner.status()).leader() == null;
     }
 
     /** See {@link Transport#connections}. */

@@ -323,6 +323,28 @@ class PeerLinksTest {
     }
 
     @Test
+    void withoutALeaderReportsAnUnknownCallerThatItCannotAnswer() throws IOException {
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        n1.configure(new Configuration(
+                new Configuration.Group(List.of(n1.member()), List.of()), null, List.of(), null));
+        n1.loseLeader();
+        n2.configure(new Configuration(
+                new Configuration.Group(
+                        List.of(n1.member(), new Member(SampleMessages.N2, refusingAddress())),
+                        List.of()),
+                null,
+                List.of(),
+                null));
+        n2.advertise(refusingAddress());
+        n2.connect(n1.member());
+        await().atMost(SOON).until(() -> n1.problems().size() == 1);
+
+        open.remove(n2);
+        n2.close();
+        await().atMost(SOON).until(() -> n1.problems().isEmpty());
+    }
+
+    @Test
     void reportsMalformedAddress() {
         n1.connect(new Member(SampleMessages.N2, "nowhere"));
         awaitProblem("has no port");

@@ -80,12 +80,12 @@ final class SampleMessages {
         Configuration configuration = new Configuration(
                         new Configuration.Group(voters, List.of()), null, removed, null)
                 .atLevel(featureLevel);
-        return status(self, address, cluster, configurationIndex, configuration);
+        return status(self, address, cluster, configurationIndex, configuration, N1);
     }
 
     /** Returns the status of a member with the given committed configuration. */
     static NodeStatus status(ReplicaId self, UUID cluster, Configuration configuration) {
-        return status(self, ADDRESS, cluster, 1, configuration);
+        return status(self, ADDRESS, cluster, 1, configuration, N1);
     }
 
     static NodeStatus status(
@@ -93,13 +93,14 @@ final class SampleMessages {
             String address,
             @Nullable UUID cluster,
             long configurationIndex,
-            Configuration configuration) {
+            Configuration configuration,
+            @Nullable ReplicaId leader) {
         return new NodeStatus(
                 self,
                 address,
                 cluster == null ? MemberState.FORMING : MemberState.MEMBER,
                 cluster,
-                new NodeStatus.Leadership(null, 3, null, cluster == null ? null : N1, 50),
+                new NodeStatus.Leadership(null, 3, null, cluster == null ? null : leader, 50),
                 new LogPosition(1, configurationIndex, 0, 1, 1, 1),
                 new NodeStatus.Membership(
                         configurationIndex,

@@ -72,6 +72,7 @@ final class TestNode implements AutoCloseable {
     final ReplicaId self;
     private final AtomicReference<@Nullable UUID> cluster = new AtomicReference<>();
     private volatile int featureLevel = 1;
+    private volatile @Nullable ReplicaId leader = SampleMessages.N1;
     private volatile @Nullable Configuration configuration;
     private volatile Removal removal = new Removal(1, List.of());
 
@@ -182,6 +183,11 @@ final class TestNode implements AutoCloseable {
         configuration = members;
     }
 
+    /** Takes effect only after {@link #configure}. */
+    void loseLeader() {
+        leader = null;
+    }
+
     void advertise(String other) {
         announced = other;
     }
@@ -189,7 +195,8 @@ final class TestNode implements AutoCloseable {
     private NodeStatus status() {
         Configuration configured = configuration;
         if (configured != null) {
-            return SampleMessages.status(self, announced, SampleMessages.CLUSTER, 1, configured);
+            return SampleMessages.status(
+                    self, announced, SampleMessages.CLUSTER, 1, configured, leader);
         }
         Removal r = removal;
         return SampleMessages.status(
