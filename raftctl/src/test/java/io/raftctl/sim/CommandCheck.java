@@ -4,7 +4,6 @@ import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
@@ -51,9 +50,7 @@ final class CommandCheck {
             raftctl.killAfter(random.exponential(random.pick(List.of(3, 30, 500)) * MILLISECOND));
         }
         Workstation.Result result = attempt(order);
-        if (result.exit() == Workstation.Result.KILLED
-                || result.exit() == ErrorCode.PARTLY_DONE.exit()
-                || result.exit() == ErrorCode.UNKNOWN_OUTCOME.exit()) {
+        if (result.wasCutShort()) {
             // No process starts in less time than this.
             world.events().run(world.events().now() + 100 * MILLISECOND);
             truth.troubles().awaitSteady();
@@ -77,10 +74,12 @@ final class CommandCheck {
         boolean hadRoom = world.leader() != null && !isFull();
         List<Member> voters = truth.voters();
         long fullLogs = truth.fullLogs();
-        boolean tookWrites = ElectionInvariants.isMajority(truth.committed(), voter -> {
-            NodeStatus status = world.node(voter.node()).status();
-            return status == null || !status.alarms().full();
-        });
+        boolean tookWrites = ElectionInvariants.isMajority(
+                truth.committed(),
+                voter -> truth.answers(voter)
+                        && !requireNonNull(world.node(voter.node()).status())
+                                .alarms()
+                                .full());
         startedAt = world.events().now();
         Workstation.Result result = raftctl.run(words, patience);
         Violation.unless(
@@ -101,16 +100,18 @@ final class CommandCheck {
                 && truth.fullLogs() > fullLogs
                 && truth.configurations().noneMatch(Configuration::isJoint)
                 && truth.voters().equals(voters);
+        boolean changed = changes > changesBefore && !overtaken;
         if (result.exit() == 0 && order.words().contains("can-stop")) {
             order.subject().kill();
             checkCommits(result);
             truth.troubles().strike(Troubles.Kind.CRASH, order.subject());
-        } else if (changes > changesBefore && !overtaken
+        } else if (changed
                 || result.exit() == 0
                         && order.words().contains("transfer")
-                        && tookWrites
                         && result.json().get("changed").getAsBoolean()) {
-            checkCommits(result);
+            if (changed || tookWrites) {
+                checkCommits(result);
+            }
             Violation.unless(
                     !hadRoom || !isFull() || !truth.troubles().wereSteadyAt(startedAt),
                     "Approved is not safe: a member is too small after %s",

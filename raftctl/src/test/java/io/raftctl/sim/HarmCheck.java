@@ -9,6 +9,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,6 +19,7 @@ import java.util.List;
 final class HarmCheck {
     private final Truth truth;
     private final Simulator world;
+    private final List<Order> cutShort = new ArrayList<>();
     private boolean excused;
 
     private HarmCheck(Truth truth) {
@@ -38,6 +40,27 @@ final class HarmCheck {
         excused = false;
     }
 
+    /** The leader may still carry out an order after raftctl has stopped waiting for it. */
+    void excuseLateEffect(Order order) {
+        cutShort.add(order);
+    }
+
+    /** Returns whether the order asks for the change, judging by the nodes that it names. */
+    private static boolean asksFor(Order order, Configuration before, Configuration after) {
+        String line = String.join(" ", order.words());
+        List<Member> concerned = line.contains("reconfigure")
+                ? after.current().voters()
+                : before.members().stream()
+                        .filter(member -> after.member(member.replica()) == null
+                                || before.isVoter(member.replica())
+                                        != after.isLastingVoter(member.replica()))
+                        .toList();
+        return line.startsWith("member ")
+                && !concerned.isEmpty()
+                && concerned.stream()
+                        .allMatch(member -> line.contains(member.replica().node()));
+    }
+
     private void check(SimNode node, Event event) {
         NodeStatus status = node.status();
         if (event instanceof Event.ConfigurationChanged changed
@@ -51,7 +74,7 @@ final class HarmCheck {
     }
 
     private void check(Configuration before, Configuration after) {
-        if (before.isJoint()) {
+        if (before.isJoint() || cutShort.removeIf(order -> asksFor(order, before, after))) {
             return;
         }
         for (Member member : before.members()) {

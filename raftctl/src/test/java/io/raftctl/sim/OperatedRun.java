@@ -182,6 +182,9 @@ final class OperatedRun {
                 ? order
                 : null;
         Workstation.Result result = commands.give(order);
+        if (result.wasCutShort()) {
+            harm.excuseLateEffect(order);
+        }
         endangered = null;
         if (order.words().contains(Orders.TYPO)) {
             pause(Troubles.GRACE);

@@ -73,6 +73,10 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
         BooleanSupplier sound = () -> truth.isSound() && truth.hasName(node);
         BooleanSupplier soundVoter = () -> truth.isSound() && truth.isVoter(node);
         long committed = world.invariants().committedIndex();
+        boolean voted = truth.configurations()
+                .anyMatch(c -> c.members().stream()
+                        .anyMatch(member ->
+                                truth.machine(member) == node && c.isVoter(member.replica())));
         return switch (random.below(6)) {
             case 0 -> new Order("member promote " + node.id(), () -> votes(node), sound, node);
             case 1 ->
@@ -105,7 +109,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                 new Order(
                         "member update " + node.id() + " " + node.address(),
                         () -> !truth.answers(node)
-                                || isFoundWhileLeaving(node)
+                                || voted && isFoundWhileLeaving(node)
                                 || truth.member(node) != null
                                         && requireNonNull(truth.member(node))
                                                 .address()

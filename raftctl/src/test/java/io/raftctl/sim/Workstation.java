@@ -13,6 +13,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.SimulatedNetwork;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.SimPlan;
 import io.raftd.sim.Simulator;
@@ -50,6 +51,12 @@ final class Workstation extends Machine {
     /** What a command printed as JSON: its result, or else its error. */
     record Result(List<String> words, int exit, JsonObject json, long startedAt) {
         static final int KILLED = 137;
+
+        boolean wasCutShort() {
+            return exit == KILLED
+                    || exit == ErrorCode.PARTLY_DONE.exit()
+                    || exit == ErrorCode.UNKNOWN_OUTCOME.exit();
+        }
 
         List<JsonObject> objects(String key) {
             return Workstation.objects(json, key);
