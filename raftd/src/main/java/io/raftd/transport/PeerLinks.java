@@ -65,8 +65,6 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     /** Two for each member of the largest joint configuration. */
     private static final int MAX_CONNECTIONS = 256;
 
-    private static final int IDLE_TICKS = 40;
-
     private final Dialer dialer;
     private BooleanSupplier claimed = () -> false;
     private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
@@ -101,29 +99,6 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
-
-    /** A link that closes when it has not been used for a while. */
-    private static final class TemporaryLink {
-        private final PeerLink link;
-        private int idle;
-
-        TemporaryLink(PeerLink link) {
-            this.link = link;
-        }
-
-        /**
-         * Handles one timer tick. If the link has been idle for too long, closes the link and
-         * returns false.
-         */
-        boolean tick() {
-            if (++idle > IDLE_TICKS) {
-                link.close();
-                return false;
-            }
-            link.tick();
-            return true;
-        }
-    }
 
     /**
      * Starts the keepalive timer. Call this on the event loop.
@@ -187,7 +162,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     @Override
     public List<UUID> seedDisks() {
         return Stream.concat(
-                        joinLinks.stream(), bootstrapLinks.values().stream().map(each -> each.link))
+                        joinLinks.stream(),
+                        bootstrapLinks.values().stream().map(TemporaryLink::link))
                 .flatMap(link -> Stream.ofNullable(link.disk()))
                 .distinct()
                 .toList();
@@ -253,7 +229,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
             }
             TemporaryLink callBack = callBacks.remove(m.replica());
             if (callBack != null) {
-                callBack.link.close();
+                callBack.close();
             }
             kept.add(m.replica());
         }
@@ -375,7 +351,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         peers.forEach((peer, link) -> {
             // A leader that has moved hears this node only over the link for its answers.
             TemporaryLink callBack = callBacks.get(peer);
-            (link.isReady() || callBack == null ? link : callBack.link).report(health);
+            (link.isReady() || callBack == null ? link : callBack.link()).report(health);
         });
     }
 
@@ -395,10 +371,9 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         PeerLink peer = peers.get(replica);
         TemporaryLink callBack = callBacks.get(replica);
         if (peer != null) {
-
             peer.peerConnected();
         } else if (callBack != null) {
-            callBack.link.peerConnected();
+            callBack.link().peerConnected();
         } else {
             callBack(replica, announcement.address);
         }
@@ -419,30 +394,16 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                         .toList();
     }
 
-    private void tryOtherAddress(ReplicaId replica) {
-        TemporaryLink callBack = callBacks.get(replica);
-        if (callBack != null && callBack.link.hasFailed()) {
-            otherAddresses(replica).stream()
-                    .filter(address -> !address.equals(callBack.link.address()))
-                    .findFirst()
-                    .ifPresent(address -> callBack(replica, address));
-        }
-    }
-
     private void callBack(ReplicaId replica, String address) {
-        TemporaryLink earlier = callBacks.get(replica);
-        if (earlier == null
-                ? callBacks.size() >= MAX_TEMPORARY
-                : earlier.link.address().equals(address)) {
-            return;
+        if (callBacks.size() < MAX_TEMPORARY) {
+            keep(replica, dialled(memberLink(replica, address)));
         }
-        keep(replica, dialled(memberLink(replica, address)));
     }
 
     private void keep(ReplicaId replica, PeerLink link) {
         TemporaryLink replaced = callBacks.put(replica, new TemporaryLink(link));
         if (replaced != null) {
-            replaced.link.close();
+            replaced.close();
         }
     }
 
@@ -462,7 +423,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     @Override
     public void send(Message message) {
         PeerLink link = peers.get(message.to());
-        boolean follows = link != null && !link.isReady() && followsTheSender(message);
+        boolean follows = link == null || !link.isReady() && followsTheSender(message);
         List<String> others = follows ? otherAddresses(message.to()) : List.of();
         if (!others.isEmpty() && !callBacks.containsKey(message.to())) {
             callBack(message.to(), others.get(0));
@@ -470,8 +431,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         TemporaryLink callBack =
                 link == null || !others.isEmpty() ? callBacks.get(message.to()) : null;
         if (callBack != null) {
-            callBack.idle = 0;
-            link = callBack.link;
+            link = callBack.use();
         }
         if (link != null) {
             link.send(message instanceof Message.AppendReply reply ? timed(reply) : message);
@@ -494,10 +454,10 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                     new TemporaryLink(dialled(new PeerLink(dialer, Purpose.BIRTH, address, null)));
             bootstrapLinks.put(address, bootstrap);
         }
-        bootstrap.idle = 0;
+        PeerLink link = bootstrap.use();
         if (!(message instanceof BootstrapMessage.OfAutopilot)
-                || bootstrap.link.supports(Configuration.AUTOPILOT_LEVEL)) {
-            bootstrap.link.send(BootstrapCodec.encode(message));
+                || link.supports(Configuration.AUTOPILOT_LEVEL)) {
+            link.send(BootstrapCodec.encode(message));
         }
     }
 
@@ -514,8 +474,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     @Override
     public void flush() {
         peers.values().forEach(PeerLink::flush);
-        bootstrapLinks.values().forEach(b -> b.link.flush());
-        callBacks.values().forEach(s -> s.link.flush());
+        bootstrapLinks.values().forEach(TemporaryLink::flush);
+        callBacks.values().forEach(TemporaryLink::flush);
     }
 
     /**
@@ -528,10 +488,10 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         Map<Member, String> problems = new LinkedHashMap<>();
         Map<ReplicaId, PeerLink> needed = new TreeMap<>(peers);
         callBacks.forEach((caller, callBack) -> {
-            if (callBack.link.hasFailed()
+            if (callBack.link().hasFailed()
                     && announced.containsKey(caller)
                     && dialer.local().status().get().leader() == null) {
-                needed.putIfAbsent(caller, callBack.link);
+                needed.putIfAbsent(caller, callBack.link());
             }
         });
         needed.forEach((peer, link) -> {
@@ -562,12 +522,13 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return times;
     }
 
-    private void tick() {
+    void tick() {
         peers.values().forEach(PeerLink::tick);
         reportHealth();
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
         callBacks.values().removeIf(callBack -> !callBack.tick());
-        announced.keySet().forEach(this::tryOtherAddress);
+        callBacks.forEach((caller, callBack) -> callBack.fallBackTo(
+                otherAddresses(caller), address -> dialled(memberLink(caller, address))));
         for (PeerLink link : List.copyOf(joinLinks)) {
             if (link.wasRefused() || dialer.local().cluster() != null) {
                 link.close();
@@ -583,7 +544,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         ticking.cancel(false);
         joinLinks.forEach(PeerLink::close);
         peers.values().forEach(PeerLink::close);
-        bootstrapLinks.values().forEach(b -> b.link.close());
-        callBacks.values().forEach(s -> s.link.close());
+        bootstrapLinks.values().forEach(TemporaryLink::close);
+        callBacks.values().forEach(TemporaryLink::close);
     }
 }

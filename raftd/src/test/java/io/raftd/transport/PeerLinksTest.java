@@ -335,13 +335,34 @@ class PeerLinksTest {
                 null,
                 List.of(),
                 null));
-        n2.advertise(refusingAddress());
+        Member announced = new Member(SampleMessages.N2, refusingAddress());
+        n2.advertise(announced.address());
         n2.connect(n1.member());
         await().atMost(SOON).until(() -> n1.problems().size() == 1);
+        for (int i = 0; i < 3; i++) {
+            n1.tick(1);
+            assertThat(n1.onLoop(n1.links::problems)).containsOnlyKeys(announced);
+        }
 
         open.remove(n2);
         n2.close();
         await().atMost(SOON).until(() -> n1.problems().isEmpty());
+    }
+
+    /** A new voter has nothing to say to a follower until the leader fails, maybe days later. */
+    @Test
+    void answersAnUnknownCallerThatHasLongBeenSilent() {
+        TestNode behind = nodeWithLongTimeout(SampleMessages.N1);
+        TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
+        n2.connect(behind.member());
+        await().atMost(SOON).until(() -> n2.problems().isEmpty());
+        behind.tick(TemporaryLink.IDLE_TICKS + 1);
+        Message vote =
+                new Message.VoteReply(SampleMessages.N1, SampleMessages.N2, 1, VoteReason.GRANTED);
+
+        behind.sendUntilReceived(vote, n2);
+
+        assertThat(n2.received).contains(new Input.Received(vote));
     }
 
     @Test

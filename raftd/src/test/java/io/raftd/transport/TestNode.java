@@ -258,6 +258,16 @@ final class TestNode implements AutoCloseable {
         });
     }
 
+    /** Lets the timer of the links tick ahead of time. */
+    void tick(int times) {
+        onLoop(() -> {
+            for (int i = 0; i < times; i++) {
+                links.tick();
+            }
+            return true;
+        });
+    }
+
     /** Resends the message until the other node receives a new input. */
     void sendUntilReceived(Message message, TestNode to) {
         int before = to.received.size();
