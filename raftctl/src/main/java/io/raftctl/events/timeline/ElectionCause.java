@@ -90,7 +90,7 @@ final class ElectionCause {
 
     Words words() {
         if (succession != null && succession.lackedQuorum()) {
-            String back = Phrases.and(succession.returned()) + " came back";
+            String back = succession.comeback();
             return new Words(
                     back, "after the quorum was lost (" + succession.faults() + ") and " + back);
         }

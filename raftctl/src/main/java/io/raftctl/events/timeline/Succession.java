@@ -188,9 +188,11 @@ final class Succession {
         return lackedQuorum() && kinds(overcome).anyMatch(Kind.CUT_OFF::equals);
     }
 
-    /** Returns the voters that had to come back for the next election. */
-    List<String> returned() {
-        return nodes(overcome);
+    /** Returns what allowed the next election, such as "n1 came back" or "n1 reached n2". */
+    String comeback() {
+        return overcome.size() == 1 && lackedLink()
+                ? overcome.get(0).recovery()
+                : Phrases.and(nodes(overcome)) + " came back";
     }
 
     /** Returns the faults that cost the quorum. If none lasted long, those that ended count. */

@@ -88,6 +88,9 @@ class OutageTest {
         assertThat(stories(journals.all()))
                 .containsExactly(
                         "20 s | n1 was cut off from n2 and n3 | n1 reached n3; n1 was elected");
+        assertThat(ElectionHistory.read(journals.all()).changes())
+                .extracting(LeaderChange::why)
+                .endsWith("n1 reached n3");
         assertThat(stories(journals.of("n1")))
                 .containsExactly("19 s | n2 did not answer; n3 did not answer"
                         + " | n3 answered again; n1 was elected");
