@@ -3,6 +3,7 @@ package io.raftctl.sim;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 
 import io.raftd.node.NodeStatus;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.sim.ElectionInvariants;
@@ -131,7 +132,7 @@ final class Downtime {
                 open = new Period();
                 open.from = now;
                 open.firstTerm = term;
-                working.stream().filter(truth::isVoter).forEach(open.witnesses::add);
+                working.stream().filter(this::stillVotes).forEach(open.witnesses::add);
                 // The leader may not have missed them yet when it lost the last voter.
                 world.nodes().stream()
                         .filter(node -> node.starts() > 1
@@ -142,6 +143,13 @@ final class Downtime {
             open.to = now;
             extend(open, restarted);
         }
+    }
+
+    /** A demotion takes effect on a node as soon as it has the entry, committed or not. */
+    private boolean stillVotes(SimNode node) {
+        NodeStatus own = node.lastStatus();
+        Configuration known = own == null ? null : own.membership().configuration();
+        return truth.isVoter(node) && (known == null || known.isVoter(own.self()));
     }
 
     private void commits(long inTerm, List<SimNode> voters) {
