@@ -149,7 +149,7 @@ final class Downtime {
     private boolean stillVotes(SimNode node) {
         NodeStatus own = node.lastStatus();
         Configuration known = own == null ? null : own.membership().configuration();
-        return truth.isVoter(node) && (known == null || known.isVoter(own.self()));
+        return truth.isVoter(node) && (own == null || known == null || known.isVoter(own.self()));
     }
 
     private void commits(long inTerm, List<SimNode> voters) {
