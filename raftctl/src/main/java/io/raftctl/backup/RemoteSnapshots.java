@@ -5,7 +5,6 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.SnapshotWatch;
 import io.raftd.client.Outcome;
-import io.raftd.names.AlarmCode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -43,7 +42,7 @@ public final class RemoteSnapshots {
     private final String node;
     private final TransferDeadline deadline;
 
-    /** A figure of the node that changes while it writes a snapshot. */
+    /** The bytes of snapshots that the node last reported to have worked through. */
     private long written = -1;
 
     public RemoteSnapshots(ClusterProbe probe, String node, TransferDeadline deadline) {
@@ -79,9 +78,10 @@ public final class RemoteSnapshots {
                 return;
             }
             if (status.getAppliedIndex() != applied
-                    || status.getTransfer().getDoneBytes() != received
-                    || status.hasTransfer() && hasWorked(status)) {
+                    || status.getTransfer().getDoneBytes() != received) {
                 deadline.recordProgress();
+            } else if (status.hasTransfer()) {
+                recordWork(status);
             }
             applied = status.getAppliedIndex();
             received = status.getTransfer().getDoneBytes();
@@ -124,22 +124,19 @@ public final class RemoteSnapshots {
     /** Asks a busy node for its status, and records any progress. */
     private Status watchWork() {
         Status status = ask(STATUS).response().getStatus();
-        if (hasWorked(status)) {
-            deadline.recordProgress();
-        }
+        recordWork(status);
         return status;
     }
 
-    /** An older node does not count what it writes, but its free space changes. */
-    private boolean hasWorked(Status status) {
-        long now = status.hasSnapshotWrittenBytes()
-                ? status.getSnapshotWrittenBytes()
-                : status.getAlarmsList().contains(AlarmCode.DISK_STALLED.word())
-                        ? written
-                        : status.getDiskFreeBytes();
-        boolean changed = now != written;
-        written = now;
-        return changed;
+    private void recordWork(Status status) {
+        if (!status.hasSnapshotWrittenBytes()) {
+            // Up to 1.0.0, no figure tells work from a hang. Even the free space is measured only
+            // after a write to the log.
+            deadline.assumeProgress();
+        } else if (status.getSnapshotWrittenBytes() != written) {
+            written = status.getSnapshotWrittenBytes();
+            deadline.recordProgress();
+        }
     }
 
     /**

@@ -164,6 +164,7 @@ public final class FakeCluster implements Closeable {
                 .setLastTerm(7)
                 .setLogBytes(4096)
                 .setDiskFreeBytes(1L << 30)
+                .setSnapshotWrittenBytes(0)
                 .setForceP99Us(1500)
                 .setOpsPerSecond(12.34)
                 .setStateDigest(0xfeedL)

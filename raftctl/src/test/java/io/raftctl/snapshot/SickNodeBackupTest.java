@@ -112,13 +112,20 @@ class SickNodeBackupTest {
     void aNodeThatKeepsWritingMayTakeLongerThanTheStallTimeout(boolean older) {
         AtomicLong takes = new AtomicLong();
         n2Reports(status -> older
-                ? status.setDiskFreeBytes((1L << 30) - takes.get())
+                ? status.clearSnapshotWrittenBytes()
                 : status.setSnapshotWrittenBytes(takes.get()));
         cluster.on(
                 OpCase.SNAPSHOT_TAKE,
                 (node, request, body) ->
                         takes.incrementAndGet() < 8 ? BUSY : snapshots.take(node, request, body));
         saved("~ --stall-timeout 500ms --node n2");
+    }
+
+    @Test
+    void anOlderNodeThatStaysBusyIsGivenUpAtLast() {
+        n2Reports(Status.Builder::clearSnapshotWrittenBytes);
+        n2AnswersTakeWith(BUSY);
+        assertThat(save("~ --stall-timeout 50ms --node n2").err()).contains("no progress");
     }
 
     @Test
