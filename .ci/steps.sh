@@ -22,6 +22,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftd-release
 commit=$(git rev-parse HEAD)
 passed=$cache/passed/$commit
+records=$passed/${0##*/}-steps
 logs=$cache/logs/${0##*/}-$(date +%F-%H%M%S)-$$
 unchanged() { [[ $(git rev-parse HEAD) == "$commit" && -z $(git status --porcelain) ]]; }
 
@@ -29,8 +30,7 @@ unchanged() { [[ $(git rev-parse HEAD) == "$commit" && -z $(git status --porcela
 # that has passed on this commit.
 attempt() {
     local name=$1 start=$SECONDS result=FAILED
-    # The release and the soak have different steps of the same name.
-    local record=$passed/${0##*/}-$name
+    local record=$records/$name
     shift
     step "$name"
     if [[ ${resume-} && -e $record ]] && unchanged; then
@@ -95,7 +95,7 @@ run_steps() {
     for name; do
         [[ $name != *' '* && $(among "${all[*]}" "$name") ]] || usage "'$name' is not a step"
     done
-    mkdir -p "$passed" "$logs"
+    mkdir -p "$records" "$logs"
     trap interrupt INT TERM HUP
     for stage in "${stages[@]}"; do
         IFS='|' read -r here apart <<<"$stage"
