@@ -28,6 +28,7 @@ final class CommandCheck {
     private final SeededRandom random;
     private final Workstation raftctl;
     private long startedAt;
+    private boolean updatesAddress;
     private int changes;
 
     CommandCheck(Truth truth, Writer writer) {
@@ -36,8 +37,20 @@ final class CommandCheck {
         world = truth.world();
         random = world.random().fork("commands");
         raftctl = new Workstation(world, this::restart);
-        world.observe((node, event) -> changes +=
-                event instanceof Event.ConfigurationChanged && node == world.leader() ? 1 : 0);
+        world.observe(this::count);
+    }
+
+    /** Counts the changes of members that the running order may have made. */
+    private void count(SimNode node, Event event) {
+        if (event instanceof Event.ConfigurationChanged changed && node == world.leader()) {
+            Configuration before =
+                    requireNonNull(requireNonNull(node.status()).membership().configuration());
+            boolean moved = changed.configuration().members().stream()
+                    .anyMatch(member -> before.member(member.replica()) != null
+                            && !member.equals(before.member(member.replica())));
+            // Otherwise the autopilot has stored a new address.
+            changes += !moved || updatesAddress ? 1 : 0;
+        }
     }
 
     Workstation raftctl() {
@@ -81,6 +94,7 @@ final class CommandCheck {
                                 .alarms()
                                 .full());
         startedAt = world.events().now();
+        updatesAddress = words.contains("update");
         Workstation.Result result = raftctl.run(words, patience);
         Violation.unless(
                 world.events().now() - startedAt < patience
