@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
@@ -36,6 +37,8 @@ public final class ClusterProbe implements Closeable {
     /** The default limit on a voter's lag. */
     public static final long MAX_LAG = ClusterView.LAG_BY_TIME;
 
+    private static final Duration ELECTION_POLL = Duration.ofMillis(100);
+
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
     private static final Request BARRIER =
@@ -66,6 +69,20 @@ public final class ClusterProbe implements Closeable {
     /** Returns the view of the cluster after a {@link SecondLook}. Fails if no node answers. */
     public ClusterView view(long maxLag, Duration timeout) {
         return answered(settled(timeout), maxLag);
+    }
+
+    /**
+     * Works like {@link #view}, for a verb that needs the leader. While enough voters are up to
+     * elect one, it waits for that, up to the timeout.
+     */
+    public ClusterView viewAfterElection(Duration timeout) {
+        Deadline deadline = Deadline.after(machine, timeout);
+        ClusterView view = view(MAX_LAG, timeout);
+        while (view.has(Reason.Code.NO_LEADER) && !deadline.isOver()) {
+            Deadline.after(machine, ELECTION_POLL).sleep();
+            view = view(MAX_LAG, timeout);
+        }
+        return view;
     }
 
     /** Works like {@link #view}, but returns a view even if no node answers. */

@@ -39,7 +39,7 @@ final class LeadershipTransfer {
     int to(@Nullable String name) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+            ClusterView view = probe.viewAfterElection(timeout);
             String from = LeaderCommand.required(view);
             String target = name == null ? "" : voter(view, name);
             if (target.equals(from)) {

@@ -112,7 +112,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             var timing = new RollingRestart.Timing(
                     globals().timeout(COMMAND_TIMEOUT), globals().timeout(TIMEOUT), pause);
             RollingRestart run = new RollingRestart(globals(), probe, command, timing);
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, request);
+            ClusterView view = probe.viewAfterElection(request);
             checkSkipped(view);
             RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
             List<NodeView> order = plan.order(run.latest());

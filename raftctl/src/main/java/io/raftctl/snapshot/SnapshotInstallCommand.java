@@ -61,7 +61,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         }
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+            ClusterView view = probe.viewAfterElection(timeout);
             NodeView member = view.member(name);
             if (member == null
                     && (name.endsWith(".snap") || name.contains("/") || new File(name).exists())) {

@@ -40,7 +40,7 @@ final class TraceShowCommand extends Verb implements Callable<Integer> {
         }
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            String leader = probe.view(ClusterProbe.MAX_LAG, timeout).leader();
+            String leader = probe.viewAfterElection(timeout).leader();
             if (leader == null) {
                 throw new Failure(ErrorCode.NO_LEADER, "no leader").withNext(Step.run("doctor"));
             }

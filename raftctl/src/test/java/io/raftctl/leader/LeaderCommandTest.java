@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Transferred;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,9 +53,26 @@ class LeaderCommandTest {
                 (node, request, body) ->
                         Answer.of(Response.newBuilder().setStatus(node.status().clearLeader())));
         assertThat(cluster.cli().run("leader", "show").exit()).isEqualTo(4);
-        assertThat(cluster.cli().run("leader", "transfer", "n2").exit()).isEqualTo(4);
-        assertThat(cluster.cli().run("leader", "step-down").exit()).isEqualTo(4);
+        assertThat(cluster.cli()
+                        .run("leader", "transfer", "n2", "--timeout", "1s")
+                        .exit())
+                .isEqualTo(4);
+        assertThat(cluster.cli().run("leader", "step-down", "--timeout", "1s").exit())
+                .isEqualTo(4);
         assertThat(targets).isEmpty();
+    }
+
+    @Test
+    void aTransferWaitsForTheEndOfAnElection() {
+        AtomicInteger answers = new AtomicInteger();
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(
+                                answers.incrementAndGet() <= 9
+                                        ? node.status().clearLeader()
+                                        : node.status())));
+        assertThat(cluster.cli().run("leader", "transfer", "n3").out()).isEqualTo("n3\n");
     }
 
     @Test
