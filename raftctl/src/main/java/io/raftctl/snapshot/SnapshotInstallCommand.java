@@ -11,6 +11,7 @@ import io.raftctl.snapshot.SnapshotInstall.Outcome;
 import io.raftctl.snapshot.SnapshotInstall.Result;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.Status;
@@ -99,6 +100,16 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
 
     /** Asks before the state of a leader that a third member contradicts is copied. */
     private void checkLeader(ClusterView view, NodeView member) {
+        if (view.leader() == null) {
+            // Otherwise the next leader's state would be copied unchecked.
+            throw new Failure(
+                            view.has(Reason.Code.NO_QUORUM)
+                                    ? ErrorCode.NO_QUORUM
+                                    : ErrorCode.NO_LEADER,
+                            view.reasons().get(0).message())
+                    .withNext(Step.run("doctor"))
+                    .unchanged();
+        }
         Status leader = view.leaderNode() == null ? null : view.leaderNode().status();
         if (leader == null || member.equals(view.leaderNode())) {
             return;

@@ -149,6 +149,18 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
+    void forcesNothingBeforeItHasSeenTheLeader() {
+        reporting(Status.Builder::clearLeader);
+
+        Result result =
+                cluster.cli().run("snapshot", "install", "n3", "--force", "--timeout", "1s");
+
+        assertThat(result.exit()).isEqualTo(4);
+        assertThat(result.err()).contains("have not elected a leader");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void asksBeforeCopyingTheStateOfALeaderThatIsOutvoted() {
         reporting(status -> status.setInstalledIndex(0)
                 .setDigestIndex(9)
