@@ -24,6 +24,7 @@ import java.util.List;
  *
  * <p>Writing or verifying a snapshot can take a long time, and the node answers BUSY meanwhile. It
  * does so with a hung disk too, so only the bytes that it works through or sends count as progress.
+ * Progress is merely assumed, for a limited time, if the node is too old to count those bytes.
  */
 public final class RemoteSnapshots {
     public static final String ANOTHER_NODE = "save from another node with --node ID";
