@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A cluster of three {@link FakeNode}s for testing raftctl commands. By default the cluster is
@@ -135,6 +136,16 @@ public final class FakeCluster implements Closeable {
     public FakeCluster leader(String id) {
         leader = id;
         return this;
+    }
+
+    /** Lets the nodes report no leader in their next few answers. */
+    public void holdElection() {
+        AtomicInteger left = new AtomicInteger(3 * nodes.size());
+        on(Request.OpCase.STATUS, (node, request, body) -> {
+            Status.Builder status = node.status();
+            return Answer.of(Response.newBuilder()
+                    .setStatus(left.getAndDecrement() > 0 ? status.clearLeader() : status));
+        });
     }
 
     Status.Builder status(FakeNode node) {

@@ -11,7 +11,6 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Transferred;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,14 +63,7 @@ class LeaderCommandTest {
 
     @Test
     void aTransferWaitsForTheEndOfAnElection() {
-        AtomicInteger answers = new AtomicInteger();
-        cluster.on(
-                OpCase.STATUS,
-                (node, request, body) -> Answer.of(Response.newBuilder()
-                        .setStatus(
-                                answers.incrementAndGet() <= 9
-                                        ? node.status().clearLeader()
-                                        : node.status())));
+        cluster.holdElection();
         assertThat(cluster.cli().run("leader", "transfer", "n3").out()).isEqualTo("n3\n");
     }
 

@@ -75,6 +75,14 @@ class RestartCommandTest {
                 .verify("restart");
     }
 
+    @Test
+    void waitsForTheEndOfAnElection() {
+        cluster.holdElection();
+        var ended = cluster.cli().run("restart", "--dry-run", "--", "r", "{id}");
+        assertThat(ended.exit()).as(ended.err()).isZero();
+        assertThat(ended.out()).containsSubsequence("r n2", "r n3", "r n1");
+    }
+
     private void acceptNotices(Consumer<String> restart) {
         cluster.on(OpCase.RESTART_NOTICE, (node, request, body) -> {
             restart.accept(request.getRestartNotice().getNode());

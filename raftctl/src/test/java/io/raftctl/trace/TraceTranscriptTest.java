@@ -1,5 +1,7 @@
 package io.raftctl.trace;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.GoldenTranscript;
@@ -9,7 +11,6 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.protocol.wire.WriteTrace.Step;
 import io.raftd.protocol.wire.Written;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,14 @@ class TraceTranscriptTest {
                 .run(cluster.cli(), "trace", "show", "0")
                 .run(cluster.cli(), "trace", "put", "k")
                 .verify("trace");
+    }
+
+    @Test
+    void showWaitsForTheEndOfAnElection() {
+        trace.setTotalUs(100).setSlowest(step("n1", "queue", 0, 100));
+        answer(Request.OpCase.TRACE_READ, Response.newBuilder().setTrace(trace));
+        cluster.holdElection();
+        assertThat(cluster.cli().run("trace", "show").out()).contains("queue");
     }
 
     private void answer(Request.OpCase op, Response.Builder response) {
