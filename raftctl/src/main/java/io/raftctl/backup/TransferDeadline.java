@@ -79,7 +79,7 @@ public final class TransferDeadline {
     }
 
     /** Like {@link #requestTimeout}, with another upper bound. */
-    Duration left(Duration most) {
+    public Duration left(Duration most) {
         return overall.left(MIN_REQUEST, stall.left(MIN_REQUEST, most));
     }
 

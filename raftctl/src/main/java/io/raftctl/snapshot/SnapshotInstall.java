@@ -24,6 +24,7 @@ import io.raftd.protocol.wire.SnapshotSent;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,14 @@ final class SnapshotInstall {
 
     /** A node that hangs must not delay the next request until a forced install lapses. */
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Set<ErrorCode> LEADER_IN_DOUBT = Set.of(
+            ErrorCode.NOT_LEADER,
+            ErrorCode.NO_LEADER,
+            ErrorCode.NO_QUORUM,
+            ErrorCode.UNREACHABLE,
+            ErrorCode.BUSY,
+            ErrorCode.UNKNOWN_OUTCOME);
 
     private final Globals globals;
     private final ClusterProbe probe;
@@ -124,7 +133,7 @@ final class SnapshotInstall {
     }
 
     /** Waits until the member has replaced its state with a new snapshot of the leader. */
-    Result force() {
+    Result force(CheckedLeader leader) {
         ifInterrupted(
                 "the leader stops the transfer within 10 s, unless " + member.name()
                         + " needs it to catch up",
@@ -132,18 +141,37 @@ final class SnapshotInstall {
                         .command("snapshot", "install", member.name(), "--force"));
         try (ProgressReporter progress = globals.progress()) {
             TransferMeter meter = meter(progress);
-            SnapshotSent sent = send(request().setForce(true));
+            SnapshotSent sent = demand(leader, 0, progress);
             globals.invocation().changed();
             progress.show(0, 1, "the leader takes a snapshot");
             while (sent.getBarrier() > 0 && !sent.hasSnapshot()) {
                 watch(progress, meter, sent.getBarrier());
-                sent = send(request().setForce(true).setBarrier(sent.getBarrier()));
+                sent = demand(leader, sent.getBarrier(), progress);
             }
             if (sent.getBarrier() == 0) {
                 throw oldLeader();
             }
             awaitLoad(progress);
             return new Result(Outcome.INSTALLED, sent.getSnapshot());
+        }
+    }
+
+    /** Follows no redirect, because the next leader's state may be the wrong one. */
+    private SnapshotSent demand(CheckedLeader leader, long barrier, ProgressReporter progress) {
+        Request request = Request.newBuilder()
+                .setSnapshotSend(request().setForce(true).setBarrier(barrier))
+                .build();
+        while (true) {
+            var answer = probe.client()
+                    .ask(leader.name(), request, deadline.left(Globals.REQUEST_TIMEOUT));
+            if (answer.ok() || !LEADER_IN_DOUBT.contains(answer.code())) {
+                return Failure.check(answer).response().getSnapshotSent();
+            }
+            deadline.awaitRetry(Failure.of(answer));
+            progress.close();
+            if (leader.find()) {
+                deadline.recordProgress();
+            }
         }
     }
 

@@ -11,17 +11,14 @@ import io.raftctl.snapshot.SnapshotInstall.Outcome;
 import io.raftctl.snapshot.SnapshotInstall.Result;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
-import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.io.File;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl snapshot install}: makes the leader send its newest snapshot to a member, and
@@ -62,7 +59,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         }
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = probe.viewAfterElection(timeout);
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView member = view.member(name);
             if (member == null
                     && (name.endsWith(".snap") || name.contains("/") || new File(name).exists())) {
@@ -72,12 +69,13 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                 throw new Failure(ErrorCode.NOT_FOUND, "no member '" + name + "'")
                         .withNext(Step.run("member", "list"));
             }
+            CheckedLeader leader = new CheckedLeader(globals(), probe, member.name());
             if (force) {
-                checkLeader(view, member);
+                leader.find();
             }
             SnapshotInstall install =
                     new SnapshotInstall(globals(), probe, member, timeouts.begin(globals()));
-            Result result = force ? install.force() : install.catchUp();
+            Result result = force ? install.force(leader) : install.catchUp();
             globals().output().print(document(member.name(), result));
             if (result.outcome() == Outcome.UNCHANGED && !globals().format().isJson()) {
                 globals()
@@ -96,46 +94,6 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                         ErrorCode.NOT_FOUND,
                         "'" + name + "' is a file, but 'snapshot install' takes a member")
                 .withNext(Step.note("to restore a backup:").command("snapshot", "restore", name));
-    }
-
-    /** Asks before the state of a leader that a third member contradicts is copied. */
-    private void checkLeader(ClusterView view, NodeView member) {
-        if (view.leader() == null) {
-            // Otherwise the next leader's state would be copied unchecked.
-            throw new Failure(
-                            view.has(Reason.Code.NO_QUORUM)
-                                    ? ErrorCode.NO_QUORUM
-                                    : ErrorCode.NO_LEADER,
-                            view.reasons().get(0).message())
-                    .withNext(Step.run("doctor"))
-                    .unchanged();
-        }
-        Status leader = view.leaderNode() == null ? null : view.leaderNode().status();
-        if (leader == null || member.equals(view.leaderNode())) {
-            return;
-        }
-        if (!leader.hasInstalledIndex()) {
-            throw SnapshotInstall.oldLeader().unchanged();
-        }
-        List<String> others = view.members().stream()
-                .filter(node -> !node.equals(member) && differs(node.status(), leader))
-                .map(NodeView::name)
-                .toList();
-        if (!others.isEmpty()) {
-            globals()
-                    .confirmation()
-                    .ask("The data of the leader " + leader.getNode()
-                            + " also differs from that of "
-                            + Phrases.and(others) + ", so it may be the wrong one. Copy it to "
-                            + member.name() + "?");
-        }
-    }
-
-    private static boolean differs(@Nullable Status node, Status leader) {
-        return node != null
-                && node.getDigestIndex() > 0
-                && node.getDigestIndex() == leader.getDigestIndex()
-                && node.getStateDigest() != leader.getStateDigest();
     }
 
     private static Document document(String node, Result result) {

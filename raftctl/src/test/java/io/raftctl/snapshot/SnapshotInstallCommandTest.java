@@ -156,7 +156,7 @@ class SnapshotInstallCommandTest {
                 cluster.cli().run("snapshot", "install", "n3", "--force", "--timeout", "1s");
 
         assertThat(result.exit()).isEqualTo(4);
-        assertThat(result.err()).contains("have not elected a leader");
+        assertThat(result.err()).contains("no leader answers");
         assertThat(asked).isEmpty();
     }
 
@@ -171,6 +171,42 @@ class SnapshotInstallCommandTest {
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains("also differs from that of n2");
         assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void comparesDigestsAcrossPolls() {
+        AtomicLong polls = new AtomicLong();
+        reporting(status -> status.setInstalledIndex(0)
+                .setDigestIndex(status.getNode().equals("n2") ? polls.incrementAndGet() : 5)
+                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+
+        assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
+                .contains("also differs from that of n2");
+        assertThat(asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, n1 n2", "2, 2, n1"})
+    void checksTheNextLeaderToo(long nextDigest, int exit, String leaders) {
+        reporting(status -> status.setInstalledIndex(0)
+                .setDigestIndex(9 + asked.size())
+                .setStateDigest(
+                        status.getNode().equals("n2") && !asked.isEmpty() ? nextDigest : 1));
+        cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
+            asked.add(node.id());
+            cluster.leader("n2");
+            return node.id().equals("n1")
+                    ? Answer.failed(ErrorCode.NOT_LEADER, "n2 leads")
+                    : Answer.of(Response.newBuilder()
+                            .setSnapshotSent(SnapshotSent.newBuilder()
+                                    .setBarrier(150)
+                                    .setSnapshot(SNAPSHOT)));
+        });
+
+        Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
+
+        assertThat(result.exit()).as(result.err()).isEqualTo(exit);
+        assertThat(asked.stream().distinct()).containsExactly(leaders.split(" ", -1));
     }
 
     @ParameterizedTest

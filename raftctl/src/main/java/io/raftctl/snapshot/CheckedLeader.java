@@ -1,0 +1,139 @@
+package io.raftctl.snapshot;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftctl.cli.Deadline;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The leader whose state a forced install may copy to a member. If a third member contradicts a
+ * leader, the user is asked first.
+ */
+final class CheckedLeader {
+    private static final Duration INTERVAL = Duration.ofMillis(50);
+
+    /** Under load, it takes several polls until two nodes have reported a digest for one index. */
+    private static final Duration COMPARISON = Duration.ofSeconds(3);
+
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final String member;
+    private final Set<String> checked = new HashSet<>();
+
+    /** The reported digests, by node and then by log index. */
+    private final Map<String, Map<Long, Long>> digests = new HashMap<>();
+
+    private String name = "";
+
+    CheckedLeader(Globals globals, ClusterProbe probe, String member) {
+        this.globals = globals;
+        this.probe = probe;
+        this.member = member;
+    }
+
+    /** Returns the leader that {@link #find} found last. */
+    String name() {
+        return name;
+    }
+
+    /** Waits for a leader that answers, and checks it. Returns false if it was checked before. */
+    boolean find() {
+        ClusterView view = awaitLeader();
+        NodeView leader = requireNonNull(view.leaderNode());
+        name = leader.name();
+        // The member itself refuses the install.
+        if (name.equals(member) || !checked.add(name)) {
+            return false;
+        }
+        if (!requireNonNull(leader.status()).hasInstalledIndex()) {
+            Failure old = SnapshotInstall.oldLeader();
+            throw checked.size() == 1 ? old.unchanged() : old;
+        }
+        List<String> others = contradicting(view);
+        if (!others.isEmpty()) {
+            globals.confirmation()
+                    .ask("The data of the leader " + name + " also differs from that of "
+                            + Phrases.and(others) + ", so it may be the wrong one. Copy it to "
+                            + member + "?");
+        }
+        return true;
+    }
+
+    private ClusterView awaitLeader() {
+        Deadline deadline = globals.deadline(globals.timeout(Globals.REQUEST_TIMEOUT));
+        for (boolean over = false; ; over = deadline.isOver()) {
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, Globals.REQUEST_TIMEOUT);
+            if (view.leaderNode() != null) {
+                return view;
+            }
+            if (over) {
+                throw new Failure(ErrorCode.NO_LEADER, "no leader answers")
+                        .withNext(Step.run("doctor"));
+            }
+            // A read waits for an election, and its failure says what each node has answered.
+            Failure.check(probe.client().barrier());
+            globals.pause(INTERVAL);
+        }
+    }
+
+    private List<String> contradicting(ClusterView view) {
+        record(view);
+        List<String> others = view.members().stream()
+                .map(NodeView::name)
+                .filter(node -> !node.equals(member) && digests.containsKey(node))
+                .toList();
+        Deadline deadline = globals.deadline(COMPARISON);
+        while (!uncompared(others).isEmpty() && !deadline.isOver()) {
+            globals.pause(INTERVAL);
+            record(probe.tryView(ClusterProbe.MAX_LAG, COMPARISON));
+        }
+        if (!uncompared(others).isEmpty() && !globals.format().isJson()) {
+            globals.say("The data of the leader " + name + " could not be compared with that of "
+                    + Phrases.and(uncompared(others)));
+        }
+        return others.stream().filter(this::differs).toList();
+    }
+
+    private void record(ClusterView view) {
+        for (NodeView node : view.members()) {
+            Status status = node.status();
+            if (status != null && status.getDigestIndex() > 0) {
+                digests.computeIfAbsent(node.name(), each -> new HashMap<>())
+                        .put(status.getDigestIndex(), status.getStateDigest());
+            }
+        }
+    }
+
+    private Map<Long, Long> digestsOf(String node) {
+        return digests.getOrDefault(node, Map.of());
+    }
+
+    private List<String> uncompared(List<String> nodes) {
+        return nodes.stream()
+                .filter(node -> Collections.disjoint(
+                        digestsOf(node).keySet(), digestsOf(name).keySet()))
+                .toList();
+    }
+
+    private boolean differs(String node) {
+        Map<Long, Long> leader = digestsOf(name);
+        return digestsOf(node).entrySet().stream()
+                .anyMatch(own -> leader.containsKey(own.getKey())
+                        && !own.getValue().equals(leader.get(own.getKey())));
+    }
+}
