@@ -12,6 +12,7 @@ import io.raftd.client.Outcome;
 import io.raftd.client.TimedReply;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
+import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
@@ -76,13 +77,20 @@ public final class ClusterProbe implements Closeable {
      * elect one, it waits for that, up to the timeout.
      */
     public ClusterView viewAfterElection(Duration timeout) {
-        Deadline deadline = Deadline.after(machine, timeout);
         ClusterView view = view(MAX_LAG, timeout);
-        while (view.has(Reason.Code.NO_LEADER) && !deadline.isOver()) {
+        Deadline deadline = Deadline.after(machine, timeout);
+        while ((view.has(Reason.Code.NO_LEADER) || hasSilentLeader(view)) && !deadline.isOver()) {
             Deadline.after(machine, ELECTION_POLL).sleep();
             view = view(MAX_LAG, timeout);
         }
         return view;
+    }
+
+    /** Returns whether the followers still name a leader that may be dead or hung. */
+    public static boolean hasSilentLeader(ClusterView view) {
+        String name = view.leader();
+        NodeView leader = name == null ? null : view.member(name);
+        return leader != null && !leader.isReachable() && leader.witness() == null;
     }
 
     /** Works like {@link #view}, but returns a view even if no node answers. */

@@ -30,6 +30,9 @@ public record StopCheck(ClusterView view, NodeView member) {
                     ? "writes fail already"
                     : null;
         }
+        if (ClusterProbe.hasSilentLeader(view)) {
+            return "the leader " + view.leader() + " does not answer";
+        }
         if (view.joint()) {
             return "the voters are being changed";
         }

@@ -42,6 +42,10 @@ final class LeadershipTransfer {
             ClusterView view = probe.viewAfterElection(timeout);
             String from = LeaderCommand.required(view);
             String target = name == null ? "" : voter(view, name);
+            if (ClusterProbe.hasSilentLeader(view)) {
+                throw new Failure(ErrorCode.NO_LEADER, "the leader " + from + " does not answer")
+                        .withNext(Step.run("doctor"));
+            }
             if (target.equals(from)) {
                 print(List.of("unchanged"), false, from, view.term());
                 explain(from + " leads already");

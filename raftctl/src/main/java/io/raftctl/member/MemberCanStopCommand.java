@@ -106,7 +106,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                         .thenRun("wait", "caught-up=" + node.name());
             }
         }
-        return reasons.isEmpty()
+        return reasons.isEmpty() && view.leaderNode() != null
                 ? Step.of("add a voter first:").command("member", "add", "ID", "HOST:PORT")
                 : Step.run("doctor");
     }

@@ -68,6 +68,16 @@ class LeaderCommandTest {
     }
 
     @Test
+    void aLeaderThatOnlyItsFollowersStillNameIsNotTrusted() {
+        cluster.node(1).close();
+        Result result = cluster.cli().run("leader", "transfer", "n1", "--timeout", "1s");
+        assertThat(result.exit()).isEqualTo(4);
+        assertThat(result.err()).contains("the leader n1 does not answer");
+        assertThat(cluster.cli().run("member", "can-stop", "n1").err())
+                .contains("the leader n1 does not answer", "raftctl doctor");
+    }
+
+    @Test
     void transfersToNodeGivenByIdOrAddress() {
         assertThat(cluster.cli().run("leader", "transfer", "n3").out()).isEqualTo("n3\n");
         Result byAddress =
