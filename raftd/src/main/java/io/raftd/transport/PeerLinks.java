@@ -432,6 +432,12 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 link == null || !others.isEmpty() ? callBacks.get(message.to()) : null;
         if (callBack != null) {
             link = callBack.use();
+            // By the candidate's next round, the link may have closed again.
+            if (!link.isReady()
+                    && (message instanceof Message.PreVoteReply
+                            || message instanceof Message.VoteReply)) {
+                callBack.hold(message);
+            }
         }
         if (link != null) {
             link.send(message instanceof Message.AppendReply reply ? timed(reply) : message);

@@ -1,7 +1,9 @@
 package io.raftd.transport;
 
+import io.raftd.raft.model.Message;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A link that closes when it has not been used for a while. It can try several addresses. */
 final class TemporaryLink {
@@ -9,6 +11,7 @@ final class TemporaryLink {
 
     private List<PeerLink> tried;
     private int idle;
+    private @Nullable Message held;
 
     TemporaryLink(PeerLink link) {
         tried = List.of(link);
@@ -23,6 +26,11 @@ final class TemporaryLink {
     PeerLink use() {
         idle = 0;
         return link();
+    }
+
+    /** Sends the message at the first tick at which the link works, instead of any held before. */
+    void hold(Message message) {
+        held = message;
     }
 
     /** If the link has failed, tries all of these addresses from now on. */
@@ -50,6 +58,11 @@ final class TemporaryLink {
             return false;
         }
         tried.forEach(PeerLink::tick);
+        if (held != null && link().isReady()) {
+            link().send(held);
+            link().flush();
+            held = null;
+        }
         return true;
     }
 

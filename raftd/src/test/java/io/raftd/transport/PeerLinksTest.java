@@ -360,9 +360,14 @@ class PeerLinksTest {
         Message vote =
                 new Message.VoteReply(SampleMessages.N1, SampleMessages.N2, 1, VoteReason.GRANTED);
 
-        behind.sendUntilReceived(vote, n2);
+        behind.send(vote);
 
-        assertThat(n2.received).contains(new Input.Received(vote));
+        await().atMost(SOON)
+                .pollInterval(SOON.dividedBy(TemporaryLink.IDLE_TICKS))
+                .untilAsserted(() -> {
+                    behind.tick(1);
+                    assertThat(n2.received).containsOnlyOnce(new Input.Received(vote));
+                });
     }
 
     @Test
