@@ -48,8 +48,12 @@ final class CommandCheck {
             boolean moved = changed.configuration().members().stream()
                     .anyMatch(member -> before.member(member.replica()) != null
                             && !member.equals(before.member(member.replica())));
-            // Otherwise the autopilot has stored a new address.
-            changes += !moved || updatesAddress ? 1 : 0;
+            // Otherwise the autopilot has stored a new address, and nothing else.
+            changes += !moved
+                            || updatesAddress
+                            || changed.configuration().isJoint() && !before.isJoint()
+                    ? 1
+                    : 0;
         }
     }
 

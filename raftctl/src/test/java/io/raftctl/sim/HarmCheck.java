@@ -11,6 +11,7 @@ import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Checks that help does no harm: no change of members by the autopilot or by advice removes a sound
@@ -45,20 +46,36 @@ final class HarmCheck {
         cutShort.add(order);
     }
 
-    /** Returns whether the order asks for the change, judging by the nodes that it names. */
+    /** Returns whether the order asks for the change, judging by its verb and its nodes. */
     private static boolean asksFor(Order order, Configuration before, Configuration after) {
         String line = String.join(" ", order.words());
-        List<Member> concerned = line.contains("reconfigure")
-                ? after.current().voters()
-                : before.members().stream()
-                        .filter(member -> after.member(member.replica()) == null
-                                || before.isVoter(member.replica())
-                                        != after.isLastingVoter(member.replica()))
-                        .toList();
-        return line.startsWith("member ")
-                && !concerned.isEmpty()
-                && concerned.stream()
+        List<Member> leaving = before.members().stream()
+                .filter(member -> !stays(member, before, after))
+                .toList();
+        List<Member> voters = after.current().voters();
+        List<Member> promoted = voters.stream()
+                .filter(voter -> !before.isVoter(voter.replica()))
+                .toList();
+        return switch (order.words().get(1)) {
+            case "add", "promote" -> leaving.isEmpty() && names(line, promoted);
+            case "remove", "demote" -> promoted.isEmpty() && names(line, leaving);
+            case "replace" ->
+                names(line, Stream.concat(leaving.stream(), promoted.stream()).toList());
+            case "reconfigure" ->
+                names(line, voters) && line.split(",", -1).length == voters.size();
+            default -> false;
+        };
+    }
+
+    private static boolean names(String line, List<Member> members) {
+        return !members.isEmpty()
+                && members.stream()
                         .allMatch(member -> line.contains(member.replica().node()));
+    }
+
+    private static boolean stays(Member member, Configuration before, Configuration after) {
+        return after.isLastingVoter(member.replica())
+                || !before.isVoter(member.replica()) && after.member(member.replica()) != null;
     }
 
     private void check(SimNode node, Event event) {
@@ -78,10 +95,8 @@ final class HarmCheck {
             return;
         }
         for (Member member : before.members()) {
-            boolean stays = after.isLastingVoter(member.replica())
-                    || !before.isVoter(member.replica()) && after.member(member.replica()) != null;
             Violation.unless(
-                    stays
+                    stays(member, before, after)
                             || !truth.answers(member.replica())
                             || !truth.isSound(truth.machine(member)),
                     "Help does harm: the sound %s loses its place",
