@@ -190,8 +190,8 @@ final class Succession {
 
     /** Returns what allowed the next election, such as "n1 came back" or "n1 reached n2". */
     String comeback() {
-        return overcome.size() == 1 && lackedLink()
-                ? overcome.get(0).recovery()
+        return lackedLink()
+                ? overcome.stream().map(OutageFactor::recovery).collect(Collectors.joining(", "))
                 : Phrases.and(nodes(overcome)) + " came back";
     }
 

@@ -97,6 +97,31 @@ class OutageTest {
     }
 
     @Test
+    void severalLinksThatHealAreNoNodesThatCameBack() {
+        List<String> all = List.of("n1", "n2", "n3", "n4", "n5");
+        all.forEach(node -> journals.event(node, "config_changed", 1, "voters", all));
+        journals.follows("n4", "n1", 1)
+                .follows("n5", "n1", 1)
+                .pause(60_000)
+                .event("n1", "quorum_lost", 1, "silent", all.subList(1, 5))
+                .event("n1", "stepped_down", 1, "reason", "quorum_lost");
+        all.subList(1, 5).forEach(node -> journals.silence(node, 1, "n1", 1000));
+        for (int round = 0; round < 2; round++) {
+            journals.pause(5000).event("n2", "prevote_requested", 1);
+        }
+        all.forEach(node -> journals.silence(node, 1, "n1", 11_000));
+        journals.pause(19_000)
+                .campaigns("n2", 2, false)
+                .vote("n1", "n2", 2, null)
+                .vote("n5", "n2", 2, null)
+                .wins("n2", 2, 3, "n1", "n2", "n5");
+
+        assertThat(ElectionHistory.read(journals.all()).changes())
+                .extracting(LeaderChange::why)
+                .endsWith("n1 reached n2, n2 reached n5");
+    }
+
+    @Test
     void slowClockOfAnIsolatedLeaderMakesNoOutage() {
         journals.skew("n1", -90_000);
         stepsDown().silence("n2", 1, "n1", 1000);
