@@ -19,10 +19,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The leader whose state a forced install may copy to a member. If a third member contradicts a
- * leader, the user is asked first.
+ * The leader whose state a forced install may copy to a member. The user is asked first if a third
+ * member contradicts that leader, or if the member does and no third one settles it.
  */
 final class CheckedLeader {
     private static final Duration INTERVAL = Duration.ofMillis(50);
@@ -64,12 +65,12 @@ final class CheckedLeader {
             Failure old = SnapshotInstall.oldLeader();
             throw checked.size() == 1 ? old.unchanged() : old;
         }
-        List<String> others = contradicting(view);
-        if (!others.isEmpty()) {
+        collectDigests(view);
+        String doubt = doubt(view);
+        if (doubt != null) {
             globals.confirmation()
-                    .ask("The data of the leader " + name + " also differs from that of "
-                            + Phrases.and(others) + ", so it may be the wrong one. Copy it to "
-                            + member + "?");
+                    .ask("The data of the leader " + name + doubt
+                            + ", so it may be the wrong one. Copy it to " + member + "?");
         }
         return true;
     }
@@ -91,22 +92,28 @@ final class CheckedLeader {
         }
     }
 
-    private List<String> contradicting(ClusterView view) {
-        record(view);
+    private @Nullable String doubt(ClusterView view) {
         List<String> others = view.members().stream()
                 .map(NodeView::name)
-                .filter(node -> !node.equals(member) && digests.containsKey(node))
+                .filter(node -> !node.equals(member) && !node.equals(name))
                 .toList();
+        List<String> contradicting = others.stream().filter(this::differs).toList();
+        if (!contradicting.isEmpty()) {
+            return " also differs from that of " + Phrases.and(contradicting);
+        }
+        return differs(member) && !others.isEmpty() && others.stream().noneMatch(this::isCompared)
+                ? " differs from that of " + member + " and cannot be compared with that of "
+                        + Phrases.or(others)
+                : null;
+    }
+
+    private void collectDigests(ClusterView first) {
+        record(first);
         Deadline deadline = globals.deadline(COMPARISON);
-        while (!uncompared(others).isEmpty() && !deadline.isOver()) {
+        while (!digests.keySet().stream().allMatch(this::isCompared) && !deadline.isOver()) {
             globals.pause(INTERVAL);
             record(probe.tryView(ClusterProbe.MAX_LAG, COMPARISON));
         }
-        if (!uncompared(others).isEmpty() && !globals.format().isJson()) {
-            globals.say("The data of the leader " + name + " could not be compared with that of "
-                    + Phrases.and(uncompared(others)));
-        }
-        return others.stream().filter(this::differs).toList();
     }
 
     private void record(ClusterView view) {
@@ -123,11 +130,8 @@ final class CheckedLeader {
         return digests.getOrDefault(node, Map.of());
     }
 
-    private List<String> uncompared(List<String> nodes) {
-        return nodes.stream()
-                .filter(node -> Collections.disjoint(
-                        digestsOf(node).keySet(), digestsOf(name).keySet()))
-                .toList();
+    private boolean isCompared(String node) {
+        return !Collections.disjoint(digestsOf(node).keySet(), digestsOf(name).keySet());
     }
 
     private boolean differs(String node) {

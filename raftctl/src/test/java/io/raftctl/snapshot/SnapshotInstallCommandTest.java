@@ -174,6 +174,18 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
+    void asksIfTheOnlyMemberThatCouldSettleItIsDown() {
+        reporting(status -> status.setInstalledIndex(0)
+                .setDigestIndex(9)
+                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+        cluster.node(2).close();
+
+        assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
+                .contains("differs from that of n3 and cannot be compared with that of n2");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void comparesDigestsAcrossPolls() {
         AtomicLong polls = new AtomicLong();
         reporting(status -> status.setInstalledIndex(0)
