@@ -86,12 +86,12 @@ class AutopilotIT {
 
         cluster.wipe("n1");
         List.of("n2", "n3").forEach(id -> cluster.get(id).kill());
-        cluster.get("n1").start();
+        LiveNode founder = cluster.get("n1");
+        int earlier = founder.stderr().length();
+        founder.start();
         await().atMost(ProcessCluster.BOUND)
-                .until(() -> cluster.get("n1")
-                        .stderr()
-                        .lines()
-                        .anyMatch(line -> line.contains("elected term=1 votes=[n1")));
+                .until(() ->
+                        founder.stderr().substring(earlier).contains("elected term=1 votes=[n1"));
         cluster.prepare("n4", "n4");
         cluster.supervise();
 
