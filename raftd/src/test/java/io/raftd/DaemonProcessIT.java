@@ -371,7 +371,7 @@ class DaemonProcessIT {
         };
         put("1", ports);
         int leader = leader(ports).equals("n1") ? 0 : 1;
-        nodes[1 - leader].signal("STOP");
+        nodes[1 - leader].pause();
         nodes[leader].signal("TERM");
         nodes[leader].awaitLog("stopping");
         nodes[leader].signal("INT");

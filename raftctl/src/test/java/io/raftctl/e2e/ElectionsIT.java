@@ -64,10 +64,6 @@ class ElectionsIT {
                 : new Election(status.get("term").getAsLong(), leader, cause);
     }
 
-    private void signal(String name, String node) {
-        daemons.get(node).signal(name);
-    }
-
     private List<JsonObject> history(String... words) {
         List<String> all = new ArrayList<>(List.of("elections", "history", "-o", "jsonl"));
         all.addAll(List.of(words));
@@ -87,8 +83,8 @@ class ElectionsIT {
         change("leader_gone", leader -> daemons.get(leader).kill());
         daemons.get(seen.get(1).leader).start();
         daemons.awaitHealthy();
-        change("leader_silent", leader -> signal("STOP", leader));
-        signal("CONT", seen.get(2).leader);
+        change("leader_silent", leader -> daemons.get(leader).pause());
+        daemons.get(seen.get(2).leader).resume();
         daemons.awaitHealthy();
         // The cause "leader_stopped" appears only in the stopped node's event journal. The test
         // checks this cause at the end, by reading the journals from disk.

@@ -107,6 +107,7 @@ class StartStopIT extends ScriptedNode {
     @Test
     void nodeThatCannotBeStoppedIsAFailure() {
         succeed(start + " && kill -STOP $(cat pid)");
+        succeed("until grep -q '^State:.T' /proc/$(cat pid)/status; do sleep 0.01; done");
         assertFails(STOP, 64, "is frozen");
         assertFails(start, 64, "is frozen");
         succeed("kill -CONT $(cat pid); raftctl kv put key value --timeout 50s");
