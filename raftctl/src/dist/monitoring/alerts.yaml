@@ -54,7 +54,7 @@ groups:
           summary: "The store or the disks of {{ $labels.job }} are full"
           description: "next: raftctl health"
 
-      # The second part finds nodes that have different digests at the same index.
+      # The later parts find nodes that have different digests at the same index.
       - alert: RaftdDiverged
         expr: |
           max by (job) (raftd_alarm{code="diverged"}) == 1
@@ -64,6 +64,11 @@ groups:
           or max by (job) (count by (job, index) (count_values by (job, index) ("digest",
             raftd_checkpoint_digest * on (job, instance) group_left (index)
               count_values without () ("index", raftd_checkpoint_index > 0)))) > 1
+          or max by (job) (count by (job, cluster_id, index) (
+            count_values by (job, cluster_id, index) ("digest",
+              (raftd_applied_digest > 0) * on (job, instance) group_left (index)
+                count_values without () ("index", raftd_applied_index)
+              * on (job, instance) group_right (index) raftd_cluster_info))) > 1
         labels:
           severity: critical
         annotations:

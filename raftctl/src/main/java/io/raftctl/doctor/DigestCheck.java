@@ -3,11 +3,13 @@ package io.raftctl.doctor;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.StateDigests;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,7 +25,7 @@ import java.util.TreeSet;
  * digest (a checksum) of its state machine at some log index. Digests for the same index must be
  * equal.
  *
- * <p>Each node reports only its latest digest, so the digests in one status poll may be for
+ * <p>Each node reports only its latest digests, so the digests in one status poll may be for
  * different indexes. The check therefore compares digests across all polls. The comparison is valid
  * because the state at an index never changes.
  */
@@ -33,13 +35,18 @@ final class DigestCheck implements DoctorCheck {
         final TreeMap<Long, Map<String, Long>> digests = new TreeMap<>();
         final Map<String, String> names = new LinkedHashMap<>();
 
+        /** The replicas with a periodic digest. The others share an index only while idle. */
+        final Set<String> periodic = new HashSet<>();
+
         void add(Answer member) {
             String replica = member.name() + "/" + member.node().diskId();
+            names.put(replica, member.name());
+            StateDigests.of(member.status())
+                    .forEach((index, digest) -> digests.computeIfAbsent(
+                                    index, at -> new LinkedHashMap<>())
+                            .put(replica, digest));
             if (member.status().getDigestIndex() > 0) {
-                names.put(replica, member.name());
-                digests.computeIfAbsent(
-                                member.status().getDigestIndex(), at -> new LinkedHashMap<>())
-                        .put(replica, member.status().getStateDigest());
+                periodic.add(replica);
             }
         }
 
@@ -48,13 +55,13 @@ final class DigestCheck implements DoctorCheck {
          * for the same index.
          */
         Set<String> uncompared() {
-            Set<String> uncompared = new TreeSet<>(names.keySet());
+            Set<String> uncompared = new TreeSet<>(periodic);
             for (Map<String, Long> at : digests.values()) {
                 if (at.size() > 1) {
                     uncompared.removeAll(at.keySet());
                 }
             }
-            return names.size() > 1 ? uncompared : Set.of();
+            return periodic.size() > 1 ? uncompared : Set.of();
         }
     }
 
@@ -75,12 +82,16 @@ final class DigestCheck implements DoctorCheck {
     public List<Finding> examine(ClusterFacts facts) {
         DigestTable table = table(facts.polls());
         List<Finding> findings = new ArrayList<>();
-        Set<Set<String>> reported = new HashSet<>();
-        table.digests.forEach((index, at) -> {
-            if (new HashSet<>(at.values()).size() > 1 && reported.add(at.keySet())) {
-                findings.add(diverged(table, index, at));
+        Set<String> reported = new HashSet<>();
+        // The index that most replicas share shows best which of them is wrong.
+        var widestFirst = new ArrayList<>(table.digests.entrySet());
+        widestFirst.sort(Comparator.comparingInt(row -> -row.getValue().size()));
+        for (var row : widestFirst) {
+            Map<String, Long> at = row.getValue();
+            if (new HashSet<>(at.values()).size() > 1 && reported.addAll(at.keySet())) {
+                findings.add(diverged(table, row.getKey(), at));
             }
-        });
+        }
         Map<String, Long> newest = new HashMap<>();
         table.digests.forEach((index, at) -> at.keySet().forEach(each -> newest.put(each, index)));
         for (String replica : table.uncompared()) {

@@ -8,6 +8,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.client.view.StateDigests;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
@@ -119,9 +120,11 @@ final class CheckedLeader {
     private void record(ClusterView view) {
         for (NodeView node : view.members()) {
             Status status = node.status();
-            if (status != null && status.getDigestIndex() > 0) {
-                digests.computeIfAbsent(node.name(), each -> new HashMap<>())
-                        .put(status.getDigestIndex(), status.getStateDigest());
+            if (status != null) {
+                StateDigests.of(status)
+                        .forEach((index, digest) -> digests.computeIfAbsent(
+                                        node.name(), each -> new HashMap<>())
+                                .put(index, digest));
             }
         }
     }

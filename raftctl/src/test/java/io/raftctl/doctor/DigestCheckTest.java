@@ -6,6 +6,8 @@ import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how {@code raftctl doctor} compares the state digests of replicas. */
 class DigestCheckTest {
@@ -42,6 +44,28 @@ class DigestCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED, FindingCode.EVEN_VOTERS);
         fixture.at(1, "n2", status -> status.setStateDigest(0xfeed));
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n3"})
+    void restartedNodeIsComparedAtItsAppliedIndex(String restarted) {
+        FactsFixture fixture = new FactsFixture()
+                .all(status -> status.setAppliedDigest(1))
+                .node("n3", status -> status.setStateDigest(0xbad).setAppliedDigest(2))
+                .node(restarted, status -> status.setDigestIndex(0));
+        assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED);
+        assertThat(fixture.finding(FindingCode.DIVERGED).nodes())
+                .containsExactlyInAnyOrder("n1", "n2", "n3");
+        assertThat(fixture.view().reasons()).hasSize(1);
+        assertThat(fixture.view().isDiverged()).isTrue();
+    }
+
+    @Test
+    void unknownAppliedDigestContradictsNothing() {
+        assertThat(new FactsFixture()
+                        .node("n3", status -> status.setAppliedDigest(2))
+                        .codes())
+                .isEmpty();
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.node.Node;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Request;
@@ -120,14 +119,15 @@ class SnapshotRepairIT {
         cluster.get(follower).stop();
         falsify(before, file);
         cluster.get(follower).start();
-        try (RaftdClient client = RaftdClient.connect(cluster.endpoints())) {
-            for (int i = 0; i < Node.DIGEST_EVERY; i++) {
-                client.put("filler", "");
-            }
-        }
-        cluster.succeed("wait", "caught-up=" + follower);
-        assertThat(cluster.ctl("doctor").out())
-                .contains("raftctl snapshot install " + follower + " --force");
+        cluster.awaitAll("caught-up=" + follower);
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(cluster.ctl("doctor").out())
+                        .contains("raftctl snapshot install " + follower + " --force"));
+        assertThat(cluster.ctl("health").out()).contains("have different data");
+        cluster.succeed("leader", "transfer", follower);
+        assertThat(cluster.ctl("snapshot", "install", leader, "--force").err())
+                .contains("so it may be the wrong one");
+        cluster.succeed("leader", "transfer", leader);
 
         cluster.succeed("snapshot", "install", follower, "--force");
 

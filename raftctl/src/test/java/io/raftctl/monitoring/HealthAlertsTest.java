@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -179,6 +180,27 @@ class HealthAlertsTest {
         nodes.follower.setDigestIndex(18_000).setStateDigest(5);
         nodes.followersCheckpoint = -8;
         check(nodes, "alertname=\"RaftdDiverged\"", "[{value: 1}]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "6, 20000, 1, [{value: 1}]",
+        "5, 20000, 1, []",
+        "0, 20000, 1, []",
+        "6, 19999, 1, []",
+        "6, 20000, 2, []"
+    })
+    @Tag("slow")
+    void quietNodesAreComparedAtTheirAppliedIndex(
+            long digest, long index, long cluster, String expected) throws IOException {
+        Nodes nodes = new Nodes();
+        nodes.leader.setAppliedDigest(5);
+        nodes.follower
+                .setDigestIndex(0)
+                .setAppliedDigest(digest)
+                .setAppliedIndex(index)
+                .setCluster(Uuids.bytes(new UUID(cluster, cluster)));
+        check(nodes, "alertname=\"RaftdDiverged\"", expected);
     }
 
     /** Checks which alerts fire after the nodes have stayed as they are for 15 minutes. */

@@ -174,6 +174,17 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
+    void checksALeaderThatHasJustStarted() {
+        reporting(status -> status.setInstalledIndex(0)
+                .setDigestIndex(0)
+                .setAppliedDigest(status.getNode().equals("n1") ? 1 : 2));
+
+        assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
+                .contains("also differs from that of n2");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void asksIfTheOnlyMemberThatCouldSettleItIsDown() {
         reporting(status -> status.setInstalledIndex(0)
                 .setDigestIndex(9)

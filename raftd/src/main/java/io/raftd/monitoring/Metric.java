@@ -35,6 +35,7 @@ enum Metric {
     RAFTD_STATE_LIMIT_BYTES("The memory that the replicated state may use."),
     RAFTD_STATE_DIGEST("A hash of the replicated state at raftd_state_digest_index."),
     RAFTD_STATE_DIGEST_INDEX("The index at which raftd_state_digest was computed."),
+    RAFTD_APPLIED_DIGEST("A hash of the replicated state at raftd_applied_index, or 0."),
     RAFTD_CHECKPOINT_DIGEST("A hash of the replicated state at raftd_checkpoint_index."),
     RAFTD_CHECKPOINT_INDEX("A recent index that busy nodes share for minutes."),
     RAFTD_KEYS("The number of keys."),

@@ -138,6 +138,7 @@ final class NodeMetrics {
         long exact = (1L << 53) - 1;
         out.gauge(Metric.RAFTD_STATE_DIGEST, status.getStateDigest() & exact);
         out.gauge(Metric.RAFTD_STATE_DIGEST_INDEX, status.getDigestIndex());
+        out.gauge(Metric.RAFTD_APPLIED_DIGEST, status.getAppliedDigest() & exact);
         out.gauge(Metric.RAFTD_CHECKPOINT_DIGEST, sample.checkpoint().digest() & exact);
         out.gauge(Metric.RAFTD_CHECKPOINT_INDEX, sample.checkpoint().index());
         out.counter(Metric.RAFTD_EVENTS_DROPPED_TOTAL, sample.totals().droppedEvents());

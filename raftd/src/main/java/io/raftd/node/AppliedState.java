@@ -72,6 +72,11 @@ final class AppliedState {
         return digestIndex;
     }
 
+    /** Returns the digest as of {@link #applied}, or 0 if the state is not that after an entry. */
+    long appliedDigest() {
+        return applied == 0 || withinEntry || loading ? 0 : machine.digest();
+    }
+
     Checkpoint checkpoint() {
         return checkpoints.chosen();
     }

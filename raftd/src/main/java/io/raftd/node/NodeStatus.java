@@ -114,12 +114,18 @@ public record NodeStatus(
      *
      * @param digest the hash of the state after the entry at {@code digestIndex}
      * @param digestIndex the highest applied index that is a multiple of {@value Node#DIGEST_EVERY}
+     * @param appliedDigest the same hash at the applied index, or 0 if it is unknown
      * @param clusterTimeMs the cluster time. Leaders use this clock for the timestamps of log
      *     entries.
      * @param slices a count that rises while a large entry is being applied
      */
     public record MachineStatus(
-            long slices, long digest, long digestIndex, long clusterTimeMs, StateSize size) {}
+            long slices,
+            long digest,
+            long digestIndex,
+            long appliedDigest,
+            long clusterTimeMs,
+            StateSize size) {}
 
     /**
      * Problems that need an operator.

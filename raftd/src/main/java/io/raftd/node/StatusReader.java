@@ -49,6 +49,7 @@ final class StatusReader {
                         0,
                         0,
                         0,
+                        0,
                         new StateSize(
                                 0,
                                 options.state().maxBytes(),
@@ -90,6 +91,7 @@ final class StatusReader {
                         c.machine.slices(),
                         c.machine.recordedDigest(),
                         c.machine.digestIndex(),
+                        c.machine.appliedDigest(),
                         raft.clusterTimeMs(),
                         c.limit.size()),
                 new NodeStatus.Alarms(

@@ -247,6 +247,7 @@ final class ServerFixture {
                         slices,
                         0xfeedL,
                         16,
+                        0xbeefL,
                         1234,
                         new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
                 new NodeStatus.Alarms(diskFull, false, 0, LostFiles.NONE, "a hint"),

@@ -341,6 +341,9 @@ public final class Invariants {
                     entryTree.committed(entry.index()).entry());
         }
         w.unchecked.clear();
+        if (status.machine().appliedDigest() != 0) {
+            w.agrees(status.log().appliedIndex(), status.machine().appliedDigest());
+        }
     }
 
     /**

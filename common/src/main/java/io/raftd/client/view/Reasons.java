@@ -256,15 +256,16 @@ final class Reasons {
     private void checkDigests() {
         Map<Long, Status> first = new HashMap<>();
         for (Status status : own) {
-            Status other = status.getDigestIndex() == 0
-                    ? null
-                    : first.putIfAbsent(status.getDigestIndex(), status);
-            if (other != null && other.getStateDigest() != status.getStateDigest()) {
-                add(
-                        Code.DIVERGED,
-                        status.getNode(),
-                        other.getNode() + " and " + status.getNode()
-                                + " have different data at index " + status.getDigestIndex());
+            List<String> conflicts = new ArrayList<>();
+            StateDigests.of(status).forEach((index, digest) -> {
+                Status other = first.putIfAbsent(index, status);
+                if (other != null && !digest.equals(StateDigests.of(other).get(index))) {
+                    conflicts.add(other.getNode() + " and " + status.getNode()
+                            + " have different data at index " + index);
+                }
+            });
+            if (!conflicts.isEmpty()) {
+                add(Code.DIVERGED, status.getNode(), conflicts.get(0));
             }
         }
     }

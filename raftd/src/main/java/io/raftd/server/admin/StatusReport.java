@@ -119,7 +119,8 @@ public final class StatusReport {
                 .setStateFull(now.machine().size().full())
                 .setStateLimitedBy(now.machine().size().limitedBy())
                 .setStateDigest(now.machine().digest())
-                .setDigestIndex(now.machine().digestIndex());
+                .setDigestIndex(now.machine().digestIndex())
+                .setAppliedDigest(now.machine().appliedDigest());
         if (now.cluster() != null) {
             status.setCluster(Uuids.bytes(now.cluster()));
         } else {
