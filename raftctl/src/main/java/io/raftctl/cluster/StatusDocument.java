@@ -53,7 +53,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             Column.wide("UPTIME", of(status -> Text.duration(status.getUptimeMs()))),
             Column.wide("VERSION", of(Status::getVersion)),
             Column.wide("STATE-SIZE", of(StatusDocument::stateSize)),
-            Column.wide("STATE-MAX", of(StatusDocument::stateLimit)));
+            Column.wide("STATE-MAX", of(StatusDocument::stateLimit)),
+            Column.wide("APPLIED-DIGEST", of(StatusDocument::appliedDigest)));
 
     @Override
     public void text(TextPage page) {
@@ -310,6 +311,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("opsPerSecond", status == null ? null : status.getOpsPerSecond())
                 .put("stateDigest", status == null ? null : digest(status))
                 .put("digestIndex", number(status, StatusDocument::digestIndex))
+                .put("appliedDigest", status == null ? null : appliedDigest(status))
                 .put("clockOffsetMs", node.clockOffsetMs())
                 .put("uptimeMs", number(status, Status::getUptimeMs))
                 .put("version", status == null ? null : status.getVersion())
@@ -377,6 +379,12 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         return status.getDigestIndex() == 0
                 ? null
                 : String.format(Locale.ROOT, "%016x", status.getStateDigest());
+    }
+
+    private static @Nullable String appliedDigest(Status status) {
+        return status.getAppliedDigest() == 0
+                ? null
+                : String.format(Locale.ROOT, "%016x", status.getAppliedDigest());
     }
 
     private static @Nullable Long digestIndex(Status status) {

@@ -102,10 +102,11 @@ final class CheckedLeader {
         if (!contradicting.isEmpty()) {
             return " also differs from that of " + Phrases.and(contradicting);
         }
-        return differs(member) && !others.isEmpty() && others.stream().noneMatch(this::isCompared)
-                ? " differs from that of " + member + " and cannot be compared with that of "
-                        + Phrases.or(others)
-                : null;
+        if (!differs(member) || others.stream().anyMatch(this::isCompared)) {
+            return null;
+        }
+        return " differs from that of " + member + " and cannot be compared with that of "
+                + (others.isEmpty() ? "a third member" : Phrases.or(others));
     }
 
     private void collectDigests(ClusterView first) {

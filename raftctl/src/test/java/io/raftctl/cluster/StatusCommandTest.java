@@ -94,7 +94,7 @@ class StatusCommandTest {
                         + " term votedFor leader commitIndex appliedIndex firstIndex lastIndex"
                         + " lastTerm matchIndex lagEntries lastContactMs snapshotIndex"
                         + " snapshotTerm transfer logBytes diskFreeBytes forceP99Us opsPerSecond"
-                        + " stateDigest digestIndex clockOffsetMs uptimeMs version"
+                        + " stateDigest digestIndex appliedDigest clockOffsetMs uptimeMs version"
                         + " certificateValidUntil stateBytes"
                         + " maxStateBytes");
         assertThat(node.get("opsPerSecond")).hasToString("12.3");

@@ -185,6 +185,18 @@ class SnapshotInstallCommandTest {
     }
 
     @Test
+    void asksIfThereIsNoThirdMember() {
+        reporting(status -> status.setInstalledIndex(0)
+                .removeVoters(1)
+                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+        cluster.node(2).close();
+
+        assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
+                .contains("cannot be compared with that of a third member");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void asksIfTheOnlyMemberThatCouldSettleItIsDown() {
         reporting(status -> status.setInstalledIndex(0)
                 .setDigestIndex(9)

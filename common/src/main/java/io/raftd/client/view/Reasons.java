@@ -11,11 +11,13 @@ import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the reasons why a cluster, or a single node, is not healthy. */
@@ -252,22 +254,35 @@ final class Reasons {
         return node + " is rebuilding its log and cannot vote until it has caught up";
     }
 
-    /** Checks that replicas at the same index have the same state digest. */
+    /** Names each replica whose state digest differs from the most common one for its index. */
     private void checkDigests() {
-        Map<Long, Status> first = new HashMap<>();
+        Map<Long, Map<Long, List<String>>> nodes = new TreeMap<>();
         for (Status status : own) {
-            List<String> conflicts = new ArrayList<>();
-            StateDigests.of(status).forEach((index, digest) -> {
-                Status other = first.putIfAbsent(index, status);
-                if (other != null && !digest.equals(StateDigests.of(other).get(index))) {
-                    conflicts.add(other.getNode() + " and " + status.getNode()
-                            + " have different data at index " + index);
-                }
-            });
-            if (!conflicts.isEmpty()) {
-                add(Code.DIVERGED, status.getNode(), conflicts.get(0));
-            }
+            StateDigests.of(status)
+                    .forEach((index, digest) -> nodes.computeIfAbsent(
+                                    index, each -> new LinkedHashMap<>())
+                            .computeIfAbsent(digest, each -> new ArrayList<>())
+                            .add(status.getNode()));
         }
+        // The index that most replicas share shows best which of them is wrong.
+        nodes.entrySet().stream()
+                .filter(at -> at.getValue().size() > 1)
+                .max(Comparator.comparingInt(at ->
+                        at.getValue().values().stream().mapToInt(List::size).sum()))
+                .ifPresent(at ->
+                        addDissenters(at.getKey(), new ArrayList<>(at.getValue().values())));
+    }
+
+    private void addDissenters(long index, List<List<String>> groups) {
+        groups.sort(Comparator.comparingInt(group -> -group.size()));
+        String usual = groups.get(0).get(0);
+        groups.stream()
+                .skip(1)
+                .flatMap(List::stream)
+                .forEach(node -> add(
+                        Code.DIVERGED,
+                        node,
+                        usual + " and " + node + " have different data at index " + index));
     }
 
     private void add(Code code, @Nullable String node, String message) {

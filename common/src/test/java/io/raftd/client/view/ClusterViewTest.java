@@ -219,6 +219,18 @@ class ClusterViewTest {
     }
 
     @Test
+    void blamesTheNodeThatMostOthersContradict() {
+        ClusterView view = viewOf(
+                answer(status("n1", 3).setDigestIndex(1).setStateDigest(1).setAppliedDigest(8)),
+                answer(status("n2", 3).setDigestIndex(1).setStateDigest(2).setAppliedDigest(7)),
+                answer(status("n3", 3).setAppliedDigest(7)));
+        assertThat(view.reasons())
+                .filteredOn(reason -> reason.code() == Code.DIVERGED)
+                .extracting(Reason::node)
+                .containsExactly("n1");
+    }
+
+    @Test
     void ignoresDigestsAtDifferentIndexes() {
         ClusterView view = viewOf(
                 leader("n1", 3),
