@@ -1,6 +1,7 @@
 package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.monitoring.AlertRecording;
@@ -138,9 +139,10 @@ class AlertFaultsIT {
                 "RaftdPeerBehind",
                 () -> {
                     daemons.delayFsyncs(60_000, List.of("n3"));
-                    try (var writer = new BackgroundWriter(daemons)) {
-                        writer.awaitMore(10_100);
-                    }
+                    await().atMost(Duration.ofMinutes(1)).until(() -> {
+                        daemons.succeed("bench", "put", "--duration=2s", "--keys=100", "--keep");
+                        return cluster.scrape("n1").value(lag) > 10_000;
+                    });
                 },
                 () -> {
                     daemons.get("n3").kill();
