@@ -2,12 +2,12 @@ package io.raftd;
 
 import io.raftd.assembly.NodeSetup;
 import io.raftd.assembly.StoredData;
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.MemoryWarnings;
 import io.raftd.host.OpenFiles;
 import io.raftd.kv.StoreHeap;
 import io.raftd.kv.history.HistoryPolicy;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.PeerCapabilities;

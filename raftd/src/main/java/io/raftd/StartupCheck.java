@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
@@ -12,7 +13,6 @@ import io.raftd.host.PortProbe;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreHeap;
 import io.raftd.kv.history.HistorySpace;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;

@@ -133,7 +133,7 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Returns the failure for a view in which no node answered. */
-    Failure noAnswer(ClusterView view, ErrorCode code) {
+    public Failure noAnswer(ClusterView view, ErrorCode code) {
         return new Failure(
                         code,
                         "no node answers from here; the cluster may still serve others",
@@ -207,7 +207,7 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Returns the status of one node. Fails if the node does not answer. */
-    Sighting ask(String node) {
+    public Sighting ask(String node) {
         long before = machine.currentTimeMillis();
         Outcome outcome = Failure.check(client.ask(node, QUERY));
         return sighting(node, outcome, before + (machine.currentTimeMillis() - before) / 2);

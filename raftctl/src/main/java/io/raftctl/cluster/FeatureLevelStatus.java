@@ -47,7 +47,7 @@ public record FeatureLevelStatus(@Nullable Status node) {
      * returns null if there is neither a level to raise nor a member to upgrade.
      */
     @Nullable
-    String summary(boolean wide) {
+    public String summary(boolean wide) {
         if (node == null
                 || !wide
                         && !awaitsOperator()
@@ -65,7 +65,7 @@ public record FeatureLevelStatus(@Nullable Status node) {
      * Lists the members whose raftd does not support the cluster's current feature level. Wide
      * output also lists the other members that prevent a higher level.
      */
-    void details(TextPage page, SuggestedCommands commands) {
+    public void details(TextPage page, SuggestedCommands commands) {
         if (node == null) {
             return;
         }
@@ -89,7 +89,7 @@ public record FeatureLevelStatus(@Nullable Status node) {
     }
 
     /** Writes the keys {@code featureLevel}, {@code maxFeatureLevel} and {@code heldBackBy}. */
-    void json(Json json) {
+    public void json(Json json) {
         json.put("featureLevel", node == null ? null : node.getFeatureLevel())
                 .put("maxFeatureLevel", node == null ? null : node.getMaxFeatureLevel())
                 .array(

@@ -24,7 +24,7 @@ public final class PlainPasswords {
     }
 
     /** Returns the note, if it applies. */
-    static List<String> notes(ClusterView view) {
+    public static List<String> notes(ClusterView view) {
         return areUsed(view) ? List.of(MESSAGE) : List.of();
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record WaitCondition(
         String name, @Nullable String node, String unmet, Predicate<ClusterView> predicate) {
-    static final String HEALTHY = "healthy";
+    public static final String HEALTHY = "healthy";
 
     /** The supported conditions. Upper-case words are placeholders. */
     public static final List<String> FORMS =
@@ -39,7 +39,7 @@ public record WaitCondition(
      * @param node the node that {@code applied=N} checks, or null for the leader; ignored if
      *     {@code all} is set
      */
-    static WaitCondition parse(String text, boolean all, @Nullable String node) {
+    public static WaitCondition parse(String text, boolean all, @Nullable String node) {
         int equals = text.indexOf('=');
         String name =
                 (equals < 0 ? text : text.substring(0, equals)).strip().toLowerCase(Locale.ROOT);
@@ -89,7 +89,7 @@ public record WaitCondition(
         return new CaughtUp(name);
     }
 
-    boolean holds(ClusterView view) {
+    public boolean holds(ClusterView view) {
         return predicate.test(view);
     }
 

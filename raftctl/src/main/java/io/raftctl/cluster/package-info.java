@@ -1,8 +1,7 @@
 /**
- * The commands {@code status}, {@code health} and {@code wait}. Other commands also use classes of
- * this package. {@link io.raftctl.cluster.ClusterProbe} gets the status of all nodes.
- * {@link io.raftctl.cluster.ClusterSummary} describes the cluster's health.
- * {@link io.raftctl.cluster.Store} sends requests for keys and leases.
+ * What the verbs share for working with a running cluster. {@link io.raftctl.cluster.ClusterProbe}
+ * gets the status of all nodes. {@link io.raftctl.cluster.ClusterSummary} describes the cluster's
+ * health. {@link io.raftctl.cluster.Store} sends requests for keys and leases.
  */
 @NullMarked
 package io.raftctl.cluster;

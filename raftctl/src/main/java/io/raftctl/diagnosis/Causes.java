@@ -80,13 +80,13 @@ public final class Causes {
     }
 
     /** The advice for a missing or moved member also deals with the empty node at its address. */
-    private static boolean occupiesAddress(Finding missing, Finding newcomer) {
+    private static boolean occupiesAddress(Finding missing, Finding joiner) {
         boolean moved = missing.code() == FindingCode.MOVED;
         Object address = missing.evidence().get(moved ? "configAddress" : "address");
         return (moved || missing.code() == FindingCode.UNREACHABLE)
-                && newcomer.code() == FindingCode.AUTOPILOT_BLOCKED
+                && joiner.code() == FindingCode.AUTOPILOT_BLOCKED
                 && address != null
-                && address.equals(newcomer.evidence().get("address"));
+                && address.equals(joiner.evidence().get("address"));
     }
 
     private boolean isMoveOfANamesake(Finding finding) {

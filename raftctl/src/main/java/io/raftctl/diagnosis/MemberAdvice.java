@@ -278,10 +278,10 @@ public record MemberAdvice(ClusterView view) {
         if (!canChange()) {
             return MemberLookup.hasLostDisk(view, member) ? List.of() : null;
         }
-        for (Newcomer newcomer : Newcomer.all(view)) {
-            if (newcomer.id().equals(member.id())
-                    || newcomer.collidesWith(member) && view.member(newcomer.id()) == null) {
-                return join(newcomer);
+        for (JoinerView joiner : JoinerView.all(view)) {
+            if (joiner.id().equals(member.id())
+                    || joiner.collidesWith(member) && view.member(joiner.id()) == null) {
+                return join(joiner);
             }
         }
         if (member.isLearner()) {
@@ -317,10 +317,10 @@ public record MemberAdvice(ClusterView view) {
                 .orElse(null);
     }
 
-    /** Returns the steps that bring a newcomer in, in place of the member that it collides with. */
-    public List<Step> join(Newcomer newcomer) {
-        String id = newcomer.id();
-        NodeView twin = twinOf(newcomer);
+    /** Returns the steps that bring a joiner in, in place of the member that it collides with. */
+    public List<Step> join(JoinerView joiner) {
+        String id = joiner.id();
+        NodeView twin = twinOf(joiner);
         if (twin != null) {
             // No deed, because a program could not tell the two by their id.
             return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
@@ -330,42 +330,42 @@ public record MemberAdvice(ClusterView view) {
         if (wait != null) {
             return wait;
         }
-        if (view.removed().stream().anyMatch(gone -> gone.diskId().equals(newcomer.diskId()))) {
+        if (view.removed().stream().anyMatch(gone -> gone.diskId().equals(joiner.diskId()))) {
             return List.of(Step.deed(
                     Deed.START_EMPTY,
                     "restart " + id + " on an empty directory, because this one was removed",
                     id));
         }
-        if (newcomer.hasFullDisk(view)) {
-            return List.of(newcomer.freeDisk());
+        if (joiner.hasFullDisk(view)) {
+            return List.of(joiner.freeDisk());
         }
-        String tooSmall = newcomer.sizeProblem(view);
+        String tooSmall = joiner.sizeProblem(view);
         if (tooSmall != null) {
-            return List.of(Step.note(tooSmall + "."), newcomer.addMemory());
+            return List.of(Step.note(tooSmall + "."), joiner.addMemory());
         }
         List<NodeView> others = view.members().stream()
-                .filter(newcomer::collidesWith)
+                .filter(joiner::collidesWith)
                 .sorted(Comparator.comparing(member -> !id.equals(member.id())))
                 .toList();
         if (!canChange()
                 || others.stream()
                         .anyMatch(member -> member.isReachable()
                                 && (member.isLearner()
-                                        || member.address().equals(newcomer.address())))) {
+                                        || member.address().equals(joiner.address())))) {
             return List.of();
         }
         if (others.isEmpty()) {
-            return List.of(Step.run("member", "add", id, newcomer.address()));
+            return List.of(Step.run("member", "add", id, joiner.address()));
         }
         NodeView old = others.get(0);
         if (old.isLearner()) {
             return List.of(
                     remove("", old),
-                    Step.note("to add it again:").command("member", "add", id, newcomer.address()));
+                    Step.note("to add it again:").command("member", "add", id, joiner.address()));
         }
         boolean sameId = id.equals(old.id());
         if (!sameId && MemberLookup.needsUniqueAddresses(view)) {
-            return List.of(remove("", old), Step.run("member", "add", id, newcomer.address()));
+            return List.of(remove("", old), Step.run("member", "add", id, joiner.address()));
         }
         return List.of(Step.of(sameId ? "mount its old disk, or:" : "")
                 .command(
@@ -373,15 +373,15 @@ public record MemberAdvice(ClusterView view) {
                         "replace",
                         old.name(),
                         id,
-                        sameId && newcomer.address().equals(old.address())
+                        sameId && joiner.address().equals(old.address())
                                 ? List.of()
-                                : newcomer.address()));
+                                : joiner.address()));
     }
 
-    /** Returns the member that runs elsewhere with its data, under the newcomer's id, or null. */
-    public @Nullable NodeView twinOf(Newcomer newcomer) {
-        return view.allCalled(newcomer.id()).stream()
-                .filter(member -> !member.actualAddress().equals(newcomer.address()))
+    /** Returns the member that runs elsewhere with its data, under the joiner's id, or null. */
+    public @Nullable NodeView twinOf(JoinerView joiner) {
+        return view.allCalled(joiner.id()).stream()
+                .filter(member -> !member.actualAddress().equals(joiner.address()))
                 .filter(member -> member.isReachable()
                         ? !member.isDamaged() && !member.isBeyondRepair()
                         : member.witness() != null || answersLeader(member))

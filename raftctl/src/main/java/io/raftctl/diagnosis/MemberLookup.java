@@ -106,7 +106,7 @@ public final class MemberLookup {
 
     /** Returns whether the member is silent, while another data directory answers under its id. */
     public static boolean hasLostDisk(ClusterView view, NodeView member) {
-        return Newcomer.inPlaceOf(member, view) != null
+        return JoinerView.inPlaceOf(member, view) != null
                 || !member.isReachable()
                         && view.nodes().stream()
                                 .anyMatch(node -> node.name().equals(member.id())

@@ -28,7 +28,7 @@ public final class NodeStateText {
         if (node.witness() != null) {
             return "up, says " + node.witness();
         }
-        if (Newcomer.inPlaceOf(node, view) != null) {
+        if (JoinerView.inPlaceOf(node, view) != null) {
             return "empty disk";
         }
         if (status == null) {

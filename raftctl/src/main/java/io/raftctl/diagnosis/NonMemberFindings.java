@@ -101,7 +101,7 @@ public final class NonMemberFindings {
         }
         String name = nonMember.name();
         List<Step> steps = new MemberAdvice(view)
-                .join(new Newcomer(
+                .join(new JoinerView(
                         name,
                         String.valueOf(nonMember.node().diskId()),
                         nonMember.node().address(),

@@ -126,9 +126,9 @@ public final class ChangeRequester implements Closeable {
                 new ArrayList<>(view.members().stream().filter(staying).toList());
         Voters<NodeView> later = now;
         for (int i = 0; i < joining; i++) {
-            NodeView newcomer = new NodeView(
+            NodeView joiner = new NodeView(
                     null,
-                    "newcomer " + i,
+                    "joiner " + i,
                     null,
                     NodeView.Membership.NONE,
                     null,
@@ -136,8 +136,8 @@ public final class ChangeRequester implements Closeable {
                     null,
                     null,
                     null);
-            next.add(newcomer);
-            later = later.with(newcomer);
+            next.add(joiner);
+            later = later.with(joiner);
         }
         return currentMembers()
                 .setAfter(quorum(later.changingTo(next).changed().margin()))

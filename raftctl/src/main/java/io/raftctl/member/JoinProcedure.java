@@ -40,7 +40,7 @@ final class JoinProcedure implements Closeable {
      *
      * @param admission the request for that
      */
-    MembersChanged admit(JoiningNode joining, ChangeMembers.Builder admission) {
+    MembersChanged admit(ProbedNode joining, ChangeMembers.Builder admission) {
         MembersChanged admitted = orPartlyDone(() -> request(admission));
         if (first == null) {
             first = admitted;

@@ -98,7 +98,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     }
 
     private Endpoint knownAddress(ClusterView view, String id) {
-        Endpoint waiting = JoiningNode.waitingAddress(id, view, globals());
+        Endpoint waiting = ProbedNode.waitingAddress(id, view, globals());
         if (waiting != null) {
             return waiting;
         }
@@ -107,7 +107,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("no node " + id + " waits to join, so its address is needed")
                     .withNext(
                             Step.run("member", "add", id, "HOST:PORT"),
-                            Step.note("or start it " + JoiningNode.howToStart(view)));
+                            Step.note("or start it " + ProbedNode.howToStart(view)));
         }
         return MemberArguments.address(member.address());
     }
@@ -124,7 +124,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             Name placeholder = MemberArguments.exactly(id, Uuids.bytes(UUID.randomUUID()));
             changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
-        JoiningNode node = JoiningNode.at(id, address, changes.view(), globals())
+        ProbedNode node = ProbedNode.at(id, address, changes.view(), globals())
                 .checkId(id)
                 .checkCanJoin(changes, false);
         if (options.isDryRun()) {
@@ -158,7 +158,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         if (noWait) {
             return kept;
         }
-        JoiningNode node = tryConnect(changes.view(), member.name(), address);
+        ProbedNode node = tryConnect(changes.view(), member.name(), address);
         if (node != null && !node.checkId(name.getNode()).name().equals(name)) {
             changes.checkConflict(node.asLearner(false));
         }
@@ -177,9 +177,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
      * Fetches the status of the node at the address, or returns null if no node answers. A missing
      * answer is not an error, because the learner may come back while we wait for it to catch up.
      */
-    private @Nullable JoiningNode tryConnect(ClusterView view, String id, Endpoint address) {
+    private @Nullable ProbedNode tryConnect(ClusterView view, String id, Endpoint address) {
         try {
-            return JoiningNode.at(id, address, view, globals());
+            return ProbedNode.at(id, address, view, globals());
         } catch (Failure e) {
             return null;
         }

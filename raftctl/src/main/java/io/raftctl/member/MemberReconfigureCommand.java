@@ -56,7 +56,7 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Map<String, Endpoint> wanted = parse(list);
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
-            List<JoiningNode> joiningNodes = joiningNodes(changes, wanted);
+            List<ProbedNode> joiningNodes = joiningNodes(changes, wanted);
             List<Name> learners = changes.view().members().stream()
                     .filter(node -> node.isLearner() && wanted.containsKey(node.name()))
                     .map(MemberArguments::exactly)
@@ -108,12 +108,12 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     }
 
     /** Contacts and verifies each listed node that is not yet a member. */
-    private List<JoiningNode> joiningNodes(ChangeRequester changes, Map<String, Endpoint> wanted) {
-        List<JoiningNode> joiningNodes = new ArrayList<>();
+    private List<ProbedNode> joiningNodes(ChangeRequester changes, Map<String, Endpoint> wanted) {
+        List<ProbedNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
             changes.checkDisk(changes.view().member(id));
             if (changes.view().members().stream().noneMatch(node -> id.equals(node.id()))) {
-                joiningNodes.add(JoiningNode.at(id, address, changes.view(), globals())
+                joiningNodes.add(ProbedNode.at(id, address, changes.view(), globals())
                         .checkId(id)
                         .checkCanJoin(changes, false));
             }
@@ -147,7 +147,7 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     }
 
     private static MembersChanged estimate(
-            ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
+            ChangeRequester changes, Map<String, Endpoint> wanted, List<ProbedNode> joiningNodes) {
         return changes.estimate(node -> wanted.containsKey(node.name()), joiningNodes.size());
     }
 }

@@ -40,7 +40,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
      *     separate member of the cluster
      */
     private record Successor(
-            Name name, boolean isLearner, @Nullable JoiningNode joining) {}
+            Name name, boolean isLearner, @Nullable ProbedNode joining) {}
 
     @Override
     public void describe(Syntax syntax) {
@@ -180,7 +180,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         boolean sameId = id.equals(old.id());
         Endpoint known = address != null || sameId || member != null
                 ? address
-                : JoiningNode.waitingAddress(id, changes.view(), globals());
+                : ProbedNode.waitingAddress(id, changes.view(), globals());
         if (known == null && !sameId && member == null) {
             throw Failure.usage(id + " is not a member yet, so its address is needed")
                     .withNext(Step.run("member", "replace", old.name(), id, "HOST:PORT"));
@@ -188,16 +188,16 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         Endpoint at = known == null
                 ? MemberArguments.address((member == null ? old : member).address())
                 : known;
-        JoiningNode joining = connect(changes.view(), id, at).checkId(id);
+        ProbedNode joining = connect(changes.view(), id, at).checkId(id);
         if (!joining.diskId().equals(old.diskId())) {
             joining.checkCanJoin(changes, sameId);
         }
         return new Successor(joining.name(), false, joining);
     }
 
-    private JoiningNode connect(ClusterView view, String id, Endpoint address) {
+    private ProbedNode connect(ClusterView view, String id, Endpoint address) {
         try {
-            return JoiningNode.at(id, address, view, globals());
+            return ProbedNode.at(id, address, view, globals());
         } catch (Failure e) {
             if (addressText != null) {
                 throw e;
@@ -205,7 +205,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             throw e.withNext(
                     Step.deed(
                             Deed.START_EMPTY,
-                            "start raftd there " + JoiningNode.howToStart(view),
+                            "start raftd there " + ProbedNode.howToStart(view),
                             id),
                     Step.note("if it runs elsewhere:")
                             .command("member", "replace", id, id, "HOST:PORT"));
@@ -220,9 +220,9 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .setReplace(ChangeMembers.Replace.newBuilder()
                         .setOld(MemberArguments.exactly(old))
                         .setNew(next));
-        JoiningNode joining = successor.joining();
+        ProbedNode joining = successor.joining();
         List<NodeView> superseded =
-                joining == null ? List.of() : joining.newcomer().supersededLearners(changes.view());
+                joining == null ? List.of() : joining.joiner().supersededLearners(changes.view());
         if (options.isDryRun()) {
             // If the successor is not a member yet, the leader can check only the first step, which
             // adds the successor as a learner. The final quorum is then an estimate.
@@ -260,7 +260,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
      * left it.
      */
     private static ChangeMembers.Builder admission(
-            ChangeRequester changes, JoiningNode joining, boolean sameId) {
+            ChangeRequester changes, ProbedNode joining, boolean sameId) {
         return joining.asLearner(
                 sameId,
                 changes.view().members().stream()

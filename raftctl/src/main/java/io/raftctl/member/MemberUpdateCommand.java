@@ -183,12 +183,12 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         if (node.address().equals(address.toString())) {
             return false;
         }
-        JoiningNode joining;
+        ProbedNode joining;
         try {
-            joining = JoiningNode.at(node.name(), address, view, globals());
+            joining = ProbedNode.at(node.name(), address, view, globals());
         } catch (Failure e) {
             if (!options.isForced()
-                    && JoiningNode.advertisesWrongly(node.name(), address, view, globals())) {
+                    && ProbedNode.advertisesWrongly(node.name(), address, view, globals())) {
                 throw e;
             }
             if (!globals().format().isJson()) {

@@ -3,6 +3,7 @@ package io.raftctl.offline;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
@@ -18,7 +19,6 @@ import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
-import io.raftd.work.Quota;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

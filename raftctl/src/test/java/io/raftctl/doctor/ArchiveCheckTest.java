@@ -43,7 +43,7 @@ class ArchiveCheckTest {
     }
 
     @Test
-    void aNewcomerDoesNotHideTheShortageOfTheOthers() {
+    void aJoinerDoesNotHideTheShortageOfTheOthers() {
         reaches("n1", 3, true);
         reaches("n2", 5, true);
         reaches("n3", 1, false);

@@ -59,8 +59,8 @@ import org.junit.jupiter.api.TestFactory;
  * code that runs in the simulator is deterministic.
  *
  * <p>A layer is a direct subpackage of {@code io.raftd} or {@code io.raftctl}, together with the
- * packages below it. There are four more layers: each of the two root packages, {@link #TIMELINE}
- * and {@link #DASHBOARD_UI}. A verb package implements subcommands of raftctl.
+ * packages below it. Further layers are the two root packages, {@link #WORK}, {@link #SHARES},
+ * {@link #TIMELINE} and {@link #DASHBOARD_UI}. A verb package implements subcommands of raftctl.
  */
 @Tag("slow")
 class LayeringTest {
@@ -89,9 +89,9 @@ class LayeringTest {
     private static final String IMPORT = "io.raftctl.etcd";
     private static final String WATCH = "io.raftd.watch";
     private static final String CLIENTS = "io.raftctl.clients";
-    private static final String BUDGET = "io.raftd.budget";
-    private static final String MEMORY = "io.raftd.memory";
-    private static final String WORK = "io.raftd.work";
+    private static final String SHARES = "io.raftd.capacity.clients";
+    private static final String CAPACITY = "io.raftd.capacity";
+    private static final String WORK = "io.raftd.capacity.work";
     private static final String READ = "io.raftd.read";
     private static final String ACCOUNTS = "io.raftd.accounts";
     private static final String QUORUM = "io.raftd.quorum";
@@ -129,8 +129,8 @@ class LayeringTest {
 
     /**
      * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
-     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES}, {@link #MEMORY},
-     * {@link #QUORUM} and {@link #KEYS}.
+     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES},
+     * {@link #CAPACITY}, {@link #QUORUM} and {@link #KEYS}.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -140,18 +140,18 @@ class LayeringTest {
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
             Map.entry(
-                    TRANSPORT, Set.of(BUDGET, TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
+                    TRANSPORT, Set.of(SHARES, TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(ACCOUNTS, Set.of()),
             Map.entry(KV, Set.of(ACCOUNTS, RAFT, NODE, WORK, FILES)),
             Map.entry(
                     SERVER,
                     Set.of(
-                            ACCOUNTS, BUDGET, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV,
+                            ACCOUNTS, SHARES, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV,
                             METRICS, FILES, PROTOCOL)),
             Map.entry(
                     ASSEMBLY,
                     Set.of(
-                            BUDGET,
+                            SHARES,
                             DISK,
                             WORK,
                             SECURITY,
@@ -170,7 +170,7 @@ class LayeringTest {
                     DAEMON,
                     Set.of(
                             ASSEMBLY,
-                            BUDGET,
+                            SHARES,
                             CONFIG,
                             LOGGING,
                             HOST,
@@ -205,15 +205,15 @@ class LayeringTest {
             Map.entry(KEYS, Set.of()),
             Map.entry(NAMES, Set.of()),
             Map.entry(QUORUM, Set.of()),
-            Map.entry(BUDGET, Set.of(SECURITY, TLS, PROTOCOL)),
+            Map.entry(SHARES, Set.of(SECURITY, TLS, PROTOCOL)),
             Map.entry(WORK, Set.of()),
-            Map.entry(MEMORY, Set.of()),
+            Map.entry(CAPACITY, Set.of()),
             Map.entry(READ, Set.of(KV, WORK, PROTOCOL)),
             Map.entry(WATCH, Set.of(KV, WORK)),
             Map.entry(
                     ETCD,
                     Set.of(
-                            BUDGET,
+                            SHARES,
                             SERVER,
                             WATCH,
                             WORK,
@@ -288,7 +288,7 @@ class LayeringTest {
             Map.entry(
                     "com.google.protobuf",
                     in(
-                                    BUDGET,
+                                    SHARES,
                                     DASHBOARD_UI,
                                     DIAGNOSIS,
                                     OFFLINE,
@@ -367,7 +367,7 @@ class LayeringTest {
                                 .dependOnClassesThat(in(layers())
                                         .as("are in this project")
                                         .and(not(in(layer)
-                                                .or(in(TEXT, KEYS, NAMES, MEMORY, QUORUM))
+                                                .or(in(TEXT, KEYS, NAMES, CAPACITY, QUORUM))
                                                 .or(allowedFor(layer)))))));
     }
 
@@ -466,7 +466,7 @@ class LayeringTest {
     @Test
     void eventLoopHasOneClock() {
         check(noClasses()
-                .that(in(DAEMON, ASSEMBLY, SERVER, ETCD, TRANSPORT, TRACE, READ, BUDGET, METRICS))
+                .that(in(DAEMON, ASSEMBLY, SERVER, ETCD, TRANSPORT, TRACE, READ, SHARES, METRICS))
                 .and()
                 .doNotHaveSimpleName("StartupCheck")
                 .should()
@@ -555,8 +555,8 @@ class LayeringTest {
         if (name.startsWith(DASHBOARD + ".")) {
             return DASHBOARD_UI;
         }
-        if (name.startsWith(TIMELINE)) {
-            return TIMELINE;
+        if (Set.of(TIMELINE, WORK, SHARES).contains(name)) {
+            return name;
         }
         return String.join(".", Stream.of(name.split("\\.")).limit(3).toList());
     }

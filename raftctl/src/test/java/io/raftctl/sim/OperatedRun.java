@@ -141,7 +141,7 @@ final class OperatedRun {
         }
         pause(SECOND);
         if (random.withProbability(0.2)) {
-            commands.give(orders.add(orders.newcomer(), true));
+            commands.give(orders.add(orders.joiner(), true));
         }
     }
 
@@ -156,7 +156,7 @@ final class OperatedRun {
     private SimNode victim(Troubles.Kind kind) {
         boolean hindersJoins = kind == Troubles.Kind.SMALL_HEAP || kind == Troubles.Kind.SLOW_LINKS;
         if (random.withProbability(hindersJoins ? 0.6 : 0.1)) {
-            return orders.newcomer();
+            return orders.joiner();
         }
         return world.leader() != null && random.withProbability(0.2)
                 ? world.leader()

@@ -25,7 +25,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                 ? world.leader()
                 : truth.machine(random.pick(truth.committed().members()));
         if (!waiting().isEmpty() && random.withProbability(0.5)) {
-            return random.withProbability(0.5) ? add(newcomer(), false) : replace(node, newcomer());
+            return random.withProbability(0.5) ? add(joiner(), false) : replace(node, joiner());
         }
         return switch (random.below(13)) {
             case 0, 1, 2 ->
@@ -40,8 +40,8 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                         node);
             case 3 -> leave("remove", node, () -> !truth.hasName(node));
             case 4 -> leave("demote", node, () -> truth.hasName(node) && !truth.isVoter(node));
-            case 5, 6 -> add(newcomer(), random.withProbability(0.25));
-            case 7, 8 -> replace(node, newcomer());
+            case 5, 6 -> add(joiner(), random.withProbability(0.25));
+            case 7, 8 -> replace(node, joiner());
             case 9 -> reconfigure();
             case 10 -> restart(node);
             default -> small(node);
@@ -148,7 +148,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
     }
 
     /** Returns a machine that waits to join, and starts a spare one if there is none. */
-    SimNode newcomer() {
+    SimNode joiner() {
         List<SimNode> empty = waiting();
         if (!empty.isEmpty()) {
             return random.pick(empty);
@@ -214,7 +214,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                 .filter(member -> random.withProbability(0.7))
                 .forEach(member -> wanted.add(truth.machine(member)));
         SimNode subject = wanted.isEmpty() || random.withProbability(0.5)
-                ? newcomer()
+                ? joiner()
                 : wanted.iterator().next();
         wanted.add(subject);
         return new Order(

@@ -60,7 +60,7 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                 .max()
                 .orElse(0);
         Violation.unless(
-                plan.exit() == 0 || applied == 0 || areOnlyNewcomersLeft(survivors, root),
+                plan.exit() == 0 || applied == 0 || areOnlyJoinersLeft(survivors, root),
                 "Advice is refused: %s",
                 plan);
         if (plan.exit() == 0) {
@@ -74,7 +74,7 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
     }
 
     /** A node whose log ends before its own addition has no address. Its way is a backup. */
-    private boolean areOnlyNewcomersLeft(List<SimNode> survivors, Path root) {
+    private boolean areOnlyJoinersLeft(List<SimNode> survivors, Path root) {
         return survivors.stream().filter(node -> truth.member(node) != null).allMatch(node -> {
             NodeStatus last = requireNonNull(node.lastStatus());
             Configuration own = last.membership().configuration();

@@ -1,7 +1,8 @@
 package io.raftd.assembly;
 
-import io.raftd.budget.Pools;
-import io.raftd.memory.MemoryPlan;
+import io.raftd.capacity.MemoryPlan;
+import io.raftd.capacity.clients.Pools;
+import io.raftd.capacity.work.RunningClock;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.monitoring.NodeSample;
 import io.raftd.monitoring.NodeTotals;
@@ -23,7 +24,6 @@ import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.trace.WriteTracer;
-import io.raftd.work.RunningClock;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;

@@ -1,6 +1,6 @@
 package io.raftd.assembly;
 
-import io.raftd.memory.MemoryPlan;
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Ports;
 

@@ -1,6 +1,6 @@
 package io.raftd.config;
 
-import io.raftd.memory.MemoryPlan;
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.wire.Status.Warning;
 import io.raftd.text.Phrases;

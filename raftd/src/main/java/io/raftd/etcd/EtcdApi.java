@@ -1,8 +1,9 @@
 package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
-import io.raftd.budget.ClientMeter;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.Pool;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcListener;
@@ -23,7 +24,6 @@ import io.raftd.server.RequestLimits;
 import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.store.StoreServices;
 import io.raftd.transport.PeerLinks;
-import io.raftd.work.Scheduler;
 
 import java.util.HashMap;
 import java.util.List;

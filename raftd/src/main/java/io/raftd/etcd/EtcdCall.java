@@ -3,7 +3,8 @@ package io.raftd.etcd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.Pool;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.EmptyResponse;
@@ -19,7 +20,6 @@ import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.watch.WatchFeed;
-import io.raftd.work.Scheduler;
 
 import java.util.function.Consumer;
 

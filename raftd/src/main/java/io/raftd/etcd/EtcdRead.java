@@ -1,14 +1,14 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+import io.raftd.capacity.work.Job;
+import io.raftd.capacity.work.MemorySemaphore;
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.read.Reader;
-import io.raftd.work.Job;
-import io.raftd.work.MemoryPool;
-import io.raftd.work.Quota;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +121,7 @@ final class EtcdRead implements Job {
      * so only a sort that is {@code alone} gets less than the most.
      */
     boolean reserveSort(long bytes, boolean alone) {
-        MemoryPool pool = call.backend().services().sorting();
+        MemorySemaphore pool = call.backend().services().sorting();
         if (bytes <= SMALL_SORT_BYTES || sortBytes > 0) {
             return true;
         }

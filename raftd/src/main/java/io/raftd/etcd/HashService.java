@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.wire.HashResponse;
 import io.raftd.keys.KeyRange;
@@ -8,7 +9,6 @@ import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.read.KeySource;
 import io.raftd.read.Walk;
 import io.raftd.security.Permissions;
-import io.raftd.work.Quota;
 
 import java.util.zip.CRC32C;
 

@@ -1,11 +1,11 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.read.Walk;
-import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

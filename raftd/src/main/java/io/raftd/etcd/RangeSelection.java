@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.RangeRequest;
@@ -11,7 +12,6 @@ import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.read.KeySource;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
-import io.raftd.work.Quota;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
-import io.raftd.budget.ClientMeter;
+import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.Node;
 import io.raftd.protocol.ErrorCode;

@@ -3,6 +3,7 @@ package io.raftd.etcd;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.SharedElements;
 import io.raftd.etcd.wire.KeyValuePair;
@@ -17,7 +18,6 @@ import io.raftd.watch.Watch;
 import io.raftd.watch.WatchFeed;
 import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
-import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

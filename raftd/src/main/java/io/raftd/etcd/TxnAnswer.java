@@ -2,6 +2,7 @@ package io.raftd.etcd;
 
 import com.google.protobuf.Message;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
@@ -16,7 +17,6 @@ import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.read.KeySource;
-import io.raftd.work.Quota;
 
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
@@ -13,7 +14,6 @@ import io.raftd.protocol.wire.TxnResult;
 import io.raftd.read.Comparisons;
 import io.raftd.read.TxnSources;
 import io.raftd.server.store.TxnDecoder;
-import io.raftd.work.Quota;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

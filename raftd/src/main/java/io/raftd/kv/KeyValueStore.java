@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.apply.CommandRunner;
 import io.raftd.kv.apply.Queries;
 import io.raftd.kv.apply.Restores;
@@ -30,7 +31,6 @@ import io.raftd.node.port.Worker;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

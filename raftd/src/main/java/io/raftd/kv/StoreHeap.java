@@ -1,7 +1,7 @@
 package io.raftd.kv;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.kv.command.RestoreStep.Pair;
-import io.raftd.memory.MemoryPlan;
 
 /**
  * The heap that a store has. What the state and a restore leave of it is for old data: first for a

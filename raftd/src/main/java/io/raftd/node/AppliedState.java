@@ -1,11 +1,11 @@
 package io.raftd.node;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Entry;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BiConsumer;

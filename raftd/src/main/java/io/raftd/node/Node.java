@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.node.autopilot.Discovery;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Application;
@@ -22,7 +23,6 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

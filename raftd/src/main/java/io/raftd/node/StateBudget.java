@@ -1,6 +1,6 @@
 package io.raftd.node;
 
-import io.raftd.memory.MemoryPlan;
+import io.raftd.capacity.MemoryPlan;
 
 import java.util.function.BooleanSupplier;
 

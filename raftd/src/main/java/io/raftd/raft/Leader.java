@@ -87,10 +87,10 @@ final class Leader implements Role {
         Set<ReplicaId> others = others();
         for (ReplicaId peer : others) {
             if (!peers.containsKey(peer)) {
-                Progress newcomer = newProgress(peer, raft.log().lastIndex() + 1);
-                newcomer.probe(raft.log().lastIndex());
-                peers.put(peer, newcomer);
-                sendEmpty(peer, newcomer);
+                Progress added = newProgress(peer, raft.log().lastIndex() + 1);
+                added.probe(raft.log().lastIndex());
+                peers.put(peer, added);
+                sendEmpty(peer, added);
             }
         }
         peers.keySet().retainAll(others);

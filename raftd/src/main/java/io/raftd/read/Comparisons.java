@@ -1,11 +1,11 @@
 package io.raftd.read;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.protocol.wire.TxnResult;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

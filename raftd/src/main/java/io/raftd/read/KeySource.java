@@ -2,12 +2,12 @@ package io.raftd.read;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyView;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

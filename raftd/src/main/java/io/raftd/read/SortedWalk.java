@@ -2,7 +2,7 @@ package io.raftd.read;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.work.Quota;
+import io.raftd.capacity.work.Quota;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.TreeSet;

@@ -4,7 +4,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Ticker;
-import io.raftd.budget.Pools;
+import io.raftd.capacity.clients.Pools;
+import io.raftd.capacity.work.MemorySemaphore;
+import io.raftd.capacity.work.RunningClock;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
@@ -16,8 +18,6 @@ import io.raftd.server.access.Authorizer;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.RequestOrigin;
-import io.raftd.work.MemoryPool;
-import io.raftd.work.RunningClock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class ClientService implements AutoCloseable {
     private final TreeSet<Check> checks = new TreeSet<>();
 
     private final Pools pools;
-    private final MemoryPool answers;
+    private final MemorySemaphore answers;
     private final LocalRequests local;
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class ClientService implements AutoCloseable {
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
         appliedAt = ticker.nanoTime();
-        answers = new MemoryPool(pools.answerBytes());
+        answers = new MemorySemaphore(pools.answerBytes());
         authorizer()
                 .onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
         local = new LocalRequests(

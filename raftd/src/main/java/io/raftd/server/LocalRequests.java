@@ -1,8 +1,8 @@
 package io.raftd.server;
 
-import io.raftd.budget.ClientMeter;
-import io.raftd.budget.ClientTable;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.ClientTable;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;

@@ -8,7 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;

@@ -1,7 +1,7 @@
 package io.raftd.transport;
 
 import io.netty.channel.Channel;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameException;
 import io.raftd.security.Credentials;

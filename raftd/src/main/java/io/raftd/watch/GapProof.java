@@ -1,10 +1,10 @@
 package io.raftd.watch;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyLookup;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.work.Quota;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.raftd.watch;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.work.Quota;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.work.Quota;
+import io.raftd.capacity.work.Quota;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package io.raftd.watch;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Lane;
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.work.Lane;
-import io.raftd.work.Quota;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.work.Quota;
+import io.raftd.capacity.work.Quota;
 
 import java.util.LinkedHashSet;
 import java.util.function.Consumer;

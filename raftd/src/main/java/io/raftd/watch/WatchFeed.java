@@ -1,8 +1,8 @@
 package io.raftd.watch;
 
+import io.raftd.capacity.work.Job;
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
-import io.raftd.work.Job;
-import io.raftd.work.Quota;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package io.raftd.watch;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.work.Quota;
 
 import java.util.ArrayList;
 import java.util.HashMap;

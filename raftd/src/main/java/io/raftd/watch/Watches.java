@@ -1,13 +1,13 @@
 package io.raftd.watch;
 
+import io.raftd.capacity.work.Job;
+import io.raftd.capacity.work.Lane;
+import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.watch.Watch.State;
-import io.raftd.work.Job;
-import io.raftd.work.Lane;
-import io.raftd.work.Quota;
-import io.raftd.work.Scheduler;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;

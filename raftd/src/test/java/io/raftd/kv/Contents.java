@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
@@ -13,7 +14,6 @@ import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Entry;
-import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.capacity.work.Quota;
 import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
@@ -33,7 +34,6 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.testing.TestRun;
-import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
@@ -17,7 +18,6 @@ import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Entry;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
-import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -5,6 +5,7 @@ import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Command;
@@ -22,7 +23,6 @@ import io.raftd.raft.model.Entry;
 import io.raftd.sim.files.Crash;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.sim.files.Operation;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

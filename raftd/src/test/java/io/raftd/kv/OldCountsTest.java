@@ -2,9 +2,9 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyView;
-import io.raftd.work.Quota;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

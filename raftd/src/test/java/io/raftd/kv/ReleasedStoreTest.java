@@ -3,11 +3,11 @@ package io.raftd.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.fixture.Releases;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.raft.model.Entry;
-import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static io.raftd.kv.TestCommands.restoreOf;
 import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
@@ -34,7 +35,6 @@ import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.kv.tree.StateHash;
 import io.raftd.raft.model.Entry;
-import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.capacity.work.Quota;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
@@ -25,7 +26,6 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.StoredState;
 import io.raftd.raft.model.VoteReason;
 import io.raftd.raft.model.Write;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,9 @@ package io.raftd.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.capacity.MemoryPlan;
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.Query;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -19,7 +20,6 @@ import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
-import io.raftd.work.Quota;
 import java.io.InputStream;
 import java.util.List;
 import java.util.UUID;

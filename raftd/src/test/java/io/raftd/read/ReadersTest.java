@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
@@ -13,7 +14,6 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.server.call.ResultEncoder;
-import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

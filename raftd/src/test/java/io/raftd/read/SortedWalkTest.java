@@ -2,7 +2,7 @@ package io.raftd.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.work.Quota;
+import io.raftd.capacity.work.Quota;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

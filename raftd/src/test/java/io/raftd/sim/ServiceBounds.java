@@ -3,13 +3,13 @@ package io.raftd.sim;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.budget.Pool;
+import io.raftd.capacity.MemoryPlan;
+import io.raftd.capacity.clients.Pool;
+import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.kv.StoreHeap;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.security.Credentials;
 import io.raftd.server.store.StoreServices;
-import io.raftd.work.Quota;
-import io.raftd.work.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
 

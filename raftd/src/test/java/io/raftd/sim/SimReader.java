@@ -2,6 +2,9 @@ package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftd.capacity.work.Job;
+import io.raftd.capacity.work.Lane;
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -10,9 +13,6 @@ import io.raftd.read.Reader;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
 import io.raftd.server.store.StoreServices;
-import io.raftd.work.Job;
-import io.raftd.work.Lane;
-import io.raftd.work.Quota;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;

@@ -5,10 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.assembly.NodeAssembly;
 import io.raftd.assembly.NodeSetup;
-import io.raftd.budget.ClientMeter;
-import io.raftd.budget.ClientTable;
-import io.raftd.budget.Pool;
-import io.raftd.budget.Pools;
+import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.ClientTable;
+import io.raftd.capacity.clients.Pool;
+import io.raftd.capacity.clients.Pools;
+import io.raftd.capacity.work.MemorySemaphore;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.Node;
 import io.raftd.protocol.wire.Request;
@@ -21,7 +22,6 @@ import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
 import io.raftd.transport.HandshakeInfo;
-import io.raftd.work.MemoryPool;
 import java.util.function.Consumer;
 
 /** Stands in for the client connections of one simulated process, so that it answers raftctl. */
@@ -104,7 +104,7 @@ public final class SimServer {
         @Override
         public ClientOutput output() {
             return new ClientOutput(
-                    process.services().scheduler(), new MemoryPool(pools.answerBytes()));
+                    process.services().scheduler(), new MemorySemaphore(pools.answerBytes()));
         }
 
         @Override

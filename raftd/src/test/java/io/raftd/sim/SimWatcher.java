@@ -2,7 +2,7 @@ package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftd.budget.Pools;
+import io.raftd.capacity.clients.Pools;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.protocol.Txns;

@@ -2,6 +2,7 @@ package io.raftd.sim;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreProbe;
 import io.raftd.kv.command.CommandResult;
@@ -10,7 +11,6 @@ import io.raftd.node.Node;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Entry;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.LongSupplier;

@@ -8,7 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;

@@ -2,6 +2,7 @@ package io.raftd.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
@@ -10,7 +11,6 @@ import io.raftd.kv.TestLog;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.History;
 import io.raftd.kv.history.HistorySpace;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Worker;
 import io.raftd.server.store.StoreServices;
 import io.raftd.sim.files.CrashableFiles;

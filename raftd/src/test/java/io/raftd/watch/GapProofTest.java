@@ -6,6 +6,7 @@ import static io.raftd.kv.TestCommands.unconditional;
 import static io.raftd.kv.TestLog.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
@@ -20,7 +21,6 @@ import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.history.History;
 import io.raftd.kv.history.HistorySpace;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Worker;
 import io.raftd.server.store.StoreServices;
 import io.raftd.sim.files.CrashableFiles;

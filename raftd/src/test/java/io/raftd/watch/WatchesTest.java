@@ -4,13 +4,13 @@ import static io.raftd.kv.TestCommands.unconditional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.server.store.StoreServices;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.diagnosis.Newcomer;
+import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.diagnosis.Split;
 import io.raftctl.output.Text;
@@ -139,7 +139,7 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
                     + ShortText.age(Math.max(1000, Objects.requireNonNullElse(silentMs, 0L)));
         }
         return nodeState.isLive()
-                        || Newcomer.inPlaceOf(view(), cluster()) != null
+                        || JoinerView.inPlaceOf(view(), cluster()) != null
                         || view().witness() != null
                 ? NodeStateText.of(cluster(), view())
                 : NodeStateText.unreachable(silentMs);

@@ -6,7 +6,7 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.diagnosis.Newcomer;
+import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.events.timeline.HealedSplit;
 import io.raftd.client.view.NodeView;
 
@@ -35,7 +35,7 @@ final class Overview implements View<NodeItem> {
     @Override
     public List<NodeItem> items(DashboardState state) {
         return NodeItem.all(state).stream()
-                .filter(node -> !Newcomer.standsIn(node.view().diskId(), node.cluster()))
+                .filter(node -> !JoinerView.standsIn(node.view().diskId(), node.cluster()))
                 .sorted(Comparator.comparing(NodeItem::side))
                 .toList();
     }

@@ -1,7 +1,7 @@
 package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
-import io.raftd.work.Quota;
+import io.raftd.capacity.work.Quota;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.raftd.etcd.rpc;
 
-import io.raftd.budget.ClientMeter;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.Pool;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.monitoring.Page;
 import io.raftd.security.Credentials;
-import io.raftd.work.Scheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

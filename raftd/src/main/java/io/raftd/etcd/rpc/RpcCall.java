@@ -2,7 +2,7 @@ package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
 
-import io.raftd.work.Job;
+import io.raftd.capacity.work.Job;
 
 import org.jspecify.annotations.Nullable;
 

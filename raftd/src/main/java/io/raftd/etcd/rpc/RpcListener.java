@@ -15,9 +15,9 @@ public interface RpcListener {
     void onRequest(Message request);
 
     /**
-     * Returns what {@link #onRequest} costs, in the unit of {@link io.raftd.work.Quota}. A stream
-     * can bring thousands of requests at once. If they have a cost, they are delivered in slices of
-     * the connection's lane. Otherwise they are delivered as they arrive.
+     * Returns what {@link #onRequest} costs, in the unit of {@link io.raftd.capacity.work.Quota}. A
+     * stream can bring thousands of requests at once. If they have a cost, they are delivered in
+     * slices of the connection's lane. Otherwise they are delivered as they arrive.
      */
     default int requestWork() {
         return 0;

@@ -1,8 +1,8 @@
 package io.raftd.etcd.server;
 
-import io.raftd.budget.ClientMeter;
-import io.raftd.budget.Pool;
-import io.raftd.budget.Pools;
+import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.Pool;
+import io.raftd.capacity.clients.Pools;
 import io.raftd.security.Credentials;
 
 import java.util.function.LongSupplier;

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
-import io.raftd.budget.RequestFields;
+import io.raftd.capacity.clients.RequestFields;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.http2.Http2Link;

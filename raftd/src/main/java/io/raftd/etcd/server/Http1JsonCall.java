@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.LargeMessage;
-import io.raftd.work.Quota;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
-import io.raftd.budget.RequestFields;
+import io.raftd.capacity.clients.RequestFields;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.raftd.etcd.server;
 
 import io.netty.channel.Channel;
-import io.raftd.budget.Pools;
+import io.raftd.capacity.clients.Pools;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.security.Credentials;
 import java.util.function.Supplier;

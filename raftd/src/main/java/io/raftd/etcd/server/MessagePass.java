@@ -1,8 +1,8 @@
 package io.raftd.etcd.server;
 
 import com.google.protobuf.Message;
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.rpc.LargeMessage;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.raftd.etcd.server;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.etcd.grpc.GrpcException;
-import io.raftd.work.Quota;
 
 /** Encodes a {@link io.raftd.etcd.rpc.LargeMessage} into a call's output, piece by piece. */
 interface PieceEncoder {

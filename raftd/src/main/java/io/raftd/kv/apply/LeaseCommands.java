@@ -1,5 +1,6 @@
 package io.raftd.kv.apply;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.command.CommandResult;
@@ -12,7 +13,6 @@ import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseTable.Granted;
-import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

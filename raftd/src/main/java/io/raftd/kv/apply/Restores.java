@@ -3,6 +3,7 @@ package io.raftd.kv.apply;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.accounts.Accounts;
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Written;
@@ -17,7 +18,6 @@ import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.StateHash;
-import io.raftd.work.Quota;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.raftd.kv.apply;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.QueryResult;
@@ -7,7 +8,6 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.tree.PackedCell;
-import io.raftd.work.Quota;
 
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.raftd.kv.apply;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Executed;
@@ -23,7 +24,6 @@ import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.KeysAt;
 import io.raftd.kv.mvcc.LeaseTable;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

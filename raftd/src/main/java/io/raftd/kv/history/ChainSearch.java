@@ -1,7 +1,7 @@
 package io.raftd.kv.history;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.tree.Cell;
-import io.raftd.work.Quota;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.raftd.kv.history;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.tree.Cell;
-import io.raftd.work.Quota;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

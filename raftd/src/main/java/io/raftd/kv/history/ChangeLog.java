@@ -2,10 +2,10 @@ package io.raftd.kv.history;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

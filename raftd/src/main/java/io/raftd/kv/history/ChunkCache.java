@@ -1,8 +1,8 @@
 package io.raftd.kv.history;
 
+import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.Signal;
 import io.raftd.keys.KeyRange;
-import io.raftd.work.Quota;
-import io.raftd.work.Signal;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.raftd.kv.history;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.StateHash;
 import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.Worker;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;

@@ -1,8 +1,8 @@
 package io.raftd.kv.history;
 
+import io.raftd.capacity.work.Quota;
+import io.raftd.capacity.work.Signal;
 import io.raftd.kv.tree.Cell;
-import io.raftd.work.Quota;
-import io.raftd.work.Signal;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.raftd.kv.history;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.KeyTree;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
-import io.raftd.work.Quota;
 
 import org.jspecify.annotations.Nullable;
 

@@ -21,7 +21,8 @@
  *
  * <p>No replicated state depends on the files. A node that loses them, or lacks the room, only has
  * a shorter history than the others. The event loop never touches a file: a reader that needs one
- * ends its slice with {@link io.raftd.work.Quota#await}, and tries again when the data is there.
+ * ends its slice with {@link io.raftd.capacity.work.Quota#await}, and tries again when the data is
+ * there.
  */
 @NullMarked
 package io.raftd.kv.history;

@@ -1,6 +1,6 @@
 package io.raftd.kv.mvcc;
 
-import io.raftd.work.Quota;
+import io.raftd.capacity.work.Quota;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 

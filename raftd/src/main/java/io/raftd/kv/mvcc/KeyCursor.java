@@ -2,13 +2,13 @@ package io.raftd.kv.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.OldValues;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
-import io.raftd.work.Quota;
 import java.util.Collection;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package io.raftd.kv.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.OldValues;
 import io.raftd.kv.tree.Cell;
-import io.raftd.work.Quota;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package io.raftd.kv.mvcc;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.accounts.Accounts;
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
@@ -13,7 +14,6 @@ import io.raftd.kv.history.Tombstones;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.StateHash;
-import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

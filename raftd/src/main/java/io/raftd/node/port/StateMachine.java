@@ -1,7 +1,7 @@
 package io.raftd.node.port;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.raft.model.Entry;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.raftd.node.port;
 
-import io.raftd.memory.MemoryPlan;
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 

@@ -1,6 +1,6 @@
 package io.raftd.server.admin;
 
-import io.raftd.budget.ClientTable;
+import io.raftd.capacity.clients.ClientTable;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.ActivityRead;
 import io.raftd.protocol.wire.CoordinationStatus;

@@ -1,7 +1,7 @@
 package io.raftd.server.admin;
 
-import io.raftd.budget.ClientTable;
-import io.raftd.budget.Pools;
+import io.raftd.capacity.clients.ClientTable;
+import io.raftd.capacity.clients.Pools;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
 import io.raftd.node.ClusterIds;

@@ -1,10 +1,10 @@
 package io.raftd.server.call;
 
+import io.raftd.capacity.work.Job;
+import io.raftd.capacity.work.Lane;
+import io.raftd.capacity.work.MemorySemaphore;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.read.Reader;
-import io.raftd.work.Job;
-import io.raftd.work.Lane;
-import io.raftd.work.MemoryPool;
-import io.raftd.work.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class ClientOutput {
     /** Builds the large answers, and delivers the changes of watches. */
     public final Lane pages;
 
-    private final MemoryPool memory;
+    private final MemorySemaphore memory;
     private final Map<Long, Reader> held = new LinkedHashMap<>();
     private Runnable onRoom = () -> {};
     private long unsent;
@@ -34,7 +34,7 @@ public final class ClientOutput {
     private boolean awaitsMemory;
     private boolean closed;
 
-    public ClientOutput(Scheduler scheduler, MemoryPool memory) {
+    public ClientOutput(Scheduler scheduler, MemorySemaphore memory) {
         this.memory = memory;
         reads = scheduler.lane(() -> unsent < MAX_UNSENT && building == 0);
         pages = scheduler.lane();

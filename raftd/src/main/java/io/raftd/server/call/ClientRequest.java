@@ -1,7 +1,7 @@
 package io.raftd.server.call;
 
 import io.netty.util.concurrent.Ticker;
-import io.raftd.budget.ClientMeter;
+import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;

@@ -1,7 +1,7 @@
 package io.raftd.server.call;
 
-import io.raftd.budget.ClientMeter;
-import io.raftd.budget.Pool;
+import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.protocol.wire.HistoryOp;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyPath;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.protocol.wire.Page;
@@ -9,7 +10,6 @@ import io.raftd.protocol.wire.Scan;
 import io.raftd.read.KeySource;
 import io.raftd.read.Walk;
 import io.raftd.server.call.ClientResponse;
-import io.raftd.work.Quota;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
@@ -12,7 +13,6 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Response;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.ResultEncoder;
-import io.raftd.work.Quota;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

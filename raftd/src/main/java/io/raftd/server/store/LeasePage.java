@@ -3,6 +3,7 @@ package io.raftd.server.store;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.LeaseView;
@@ -11,7 +12,6 @@ import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Response;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.WireBytes;
-import io.raftd.work.Quota;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a read of leases in the native protocol with about 4 MiB of leases and their keys. */

@@ -1,13 +1,13 @@
 package io.raftd.server.store;
 
+import io.raftd.capacity.work.Job;
+import io.raftd.capacity.work.Quota;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.read.Reader;
 import io.raftd.read.Readers;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
-import io.raftd.work.Job;
-import io.raftd.work.Quota;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

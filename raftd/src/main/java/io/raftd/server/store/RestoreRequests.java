@@ -1,13 +1,13 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.names.EventType;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.StateSize;

@@ -3,6 +3,7 @@ package io.raftd.server.store;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
+import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -13,7 +14,6 @@ import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.Walk;
 import io.raftd.server.call.ClientResponse;
-import io.raftd.work.Quota;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,17 +1,17 @@
 package io.raftd.server.store;
 
+import io.raftd.capacity.MemoryPlan;
+import io.raftd.capacity.work.MemorySemaphore;
+import io.raftd.capacity.work.Scheduler;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.read.Readers;
 import io.raftd.server.access.Authorizer;
 import io.raftd.watch.Watches;
-import io.raftd.work.MemoryPool;
-import io.raftd.work.Scheduler;
 
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -29,7 +29,7 @@ public final class StoreServices {
 
     private final LocalStore store;
     private final Readers readers;
-    private final MemoryPool sorting;
+    private final MemorySemaphore sorting;
 
     /** The revisions from which calls have asked to keep the history, and how many calls did. */
     private final TreeMap<Long, Integer> retained = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class StoreServices {
         authorizer = new Authorizer(store, inbox, node);
         this.store = store;
 
-        sorting = new MemoryPool(() -> plan.get().sorts());
+        sorting = new MemorySemaphore(() -> plan.get().sorts());
 
         scheduler = new Scheduler(requestTurn);
         readers = new Readers(store);
@@ -109,7 +109,7 @@ public final class StoreServices {
     }
 
     /** Returns the memory for reads that sort. */
-    public MemoryPool sorting() {
+    public MemorySemaphore sorting() {
         return sorting;
     }
 

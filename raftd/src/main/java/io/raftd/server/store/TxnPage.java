@@ -1,6 +1,7 @@
 package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
+import io.raftd.capacity.work.Quota;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Transaction;
@@ -18,7 +19,6 @@ import io.raftd.read.Walk;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.ResultEncoder;
 import io.raftd.server.call.WireBytes;
-import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

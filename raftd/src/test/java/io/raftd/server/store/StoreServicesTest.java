@@ -3,6 +3,7 @@ package io.raftd.server.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
@@ -10,7 +11,6 @@ import io.raftd.kv.StoreHeap;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.watch.WatchPage;

@@ -1,0 +1,134 @@
+package io.raftctl.diagnosis;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.StateSize;
+import io.raftd.names.AlarmCode;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.Status;
+import io.raftd.quorum.Capacity;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node with an empty data directory, which waits to be added to a cluster.
+ *
+ * @param stateLimit the largest state that it can hold, in bytes, or 0 if that is unknown
+ */
+public record JoinerView(String id, String diskId, String address, long stateLimit) {
+    public static JoinerView of(Joiner joiner) {
+        return new JoinerView(
+                joiner.getNode(),
+                Uuids.uuid(joiner.getDisk()).toString(),
+                joiner.getAddress(),
+                joiner.getMaxStateBytes());
+    }
+
+    /**
+     * Returns those that have answered, and those that only members know of. None of them seeks
+     * another cluster.
+     */
+    public static List<JoinerView> all(ClusterView view) {
+        Map<String, JoinerView> byDisk = new LinkedHashMap<>();
+        for (NodeView node : view.nodes()) {
+            Status status = node.status();
+            if (node.membership() == NodeView.Membership.NONE
+                    && status != null
+                    && status.getCluster().isEmpty()
+                    && !node.isDamaged()) {
+                byDisk.put(
+                        String.valueOf(node.diskId()),
+                        new JoinerView(
+                                node.name(),
+                                String.valueOf(node.diskId()),
+                                node.address(),
+                                status.getStateLimit()));
+            }
+        }
+        view.joiners().stream()
+                .map(JoinerView::of)
+                .forEach(each -> byDisk.putIfAbsent(each.diskId, each));
+        view.nodes().stream()
+                .filter(node -> MemberLookup.seeksAnotherCluster(view, node))
+                .forEach(node -> byDisk.remove(node.diskId()));
+        return List.copyOf(byDisk.values());
+    }
+
+    /** Returns the joiner that answers under the name of a member that does not, or null. */
+    public static @Nullable JoinerView inPlaceOf(NodeView member, ClusterView view) {
+        return member.isReachable()
+                ? null
+                : all(view).stream()
+                        .filter(each -> each.id.equals(member.id()))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /**
+     * Returns whether this disk has answered in the place of a member, which then stands for both.
+     */
+    public static boolean standsIn(@Nullable String diskId, ClusterView view) {
+        return view.nodes().stream()
+                        .anyMatch(
+                                node -> node.isReachable() && Objects.equals(node.diskId(), diskId))
+                && view.members().stream()
+                        .flatMap(member -> Stream.ofNullable(inPlaceOf(member, view)))
+                        .anyMatch(each -> each.diskId.equals(diskId));
+    }
+
+    /** Returns whether it has this member's id, or else its address. */
+    public boolean collidesWith(NodeView member) {
+        return id.equals(member.id()) || address.equals(member.address());
+    }
+
+    /** Returns the learners that must go before it can join, because they are no longer there. */
+    public List<NodeView> supersededLearners(ClusterView view) {
+        return view.members().stream()
+                .filter(member -> member.isLearner()
+                        && !member.isReachable()
+                        && !diskId.equals(member.diskId())
+                        && collidesWith(member)
+                        && (member.progress() == null
+                                || !member.progress().reachable()
+                                || address.equals(member.address())))
+                .toList();
+    }
+
+    /** Says why the data would not fit, or returns null. */
+    public @Nullable String sizeProblem(ClusterView view) {
+        StateSize size = StateSize.of(view);
+        return size == null
+                ? null
+                : new Capacity(size.bytes(), size.limit()).problem(id, stateLimit);
+    }
+
+    public static boolean hasFullDisk(Status node) {
+        return node.getCluster().isEmpty()
+                && node.getAlarmsList().contains(AlarmCode.NO_SPACE.word());
+    }
+
+    boolean hasFullDisk(ClusterView view) {
+        return view.nodes().stream()
+                .filter(node -> diskId.equals(node.diskId()))
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .anyMatch(JoinerView::hasFullDisk);
+    }
+
+    public Step freeDisk() {
+        return Step.deed(Deed.FREE_DISK, "free disk space for " + id, id);
+    }
+
+    public Step addMemory() {
+        return Step.deed(
+                Deed.ADD_MEMORY,
+                "restart " + id + " with a larger -Xmx in RAFTD_JAVA_OPTS, or a larger --max-state",
+                id);
+    }
+}

@@ -1,0 +1,187 @@
+package io.raftctl.status;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.cluster.MaxLagOption;
+import io.raftctl.cluster.PlainPasswords;
+import io.raftctl.diagnosis.Findings;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.StepJson;
+import io.raftctl.output.TextPage;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.NodeView.Progress;
+import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Steps;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/**
+ * {@code raftctl health}: reports whether the cluster is healthy, degraded or unavailable, both as
+ * output and as the exit code. It can also act as a Nagios plugin.
+ */
+public final class HealthCommand extends Verb implements Callable<Integer> {
+    private static final int NAGIOS_WARNING = 1;
+    private static final int NAGIOS_CRITICAL = 2;
+    private static final int NAGIOS_UNKNOWN = 3;
+
+    private final MaxLagOption lagOption = new MaxLagOption();
+    private boolean local;
+    private boolean nagios;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Check whether the cluster is healthy",
+                "In a healthy cluster, the leader serves linearizable reads and reaches"
+                        + " every member. No voter lags, and all nodes agree on the data."
+                        + " Every node has enough disk space and memory, and none reports"
+                        + " an alarm.",
+                "",
+                "Exit codes:",
+                "  0  healthy",
+                "  3  no node answers",
+                "  4  unavailable: there is no quorum or no leader, or disks are full",
+                "  5  degraded: the cluster works, but has a problem",
+                "  9  diverged: nodes have conflicting data");
+        lagOption.describe(syntax);
+        syntax.option("--local")
+                .about("check only the node at the first endpoint")
+                .flag(on -> local = on);
+        syntax.option("--nagios")
+                .about("act as a Nagios plugin: print one line with performance data, and exit"
+                        + " with 0 (OK), 1 (warning), 2 (critical) or 3 (unknown)")
+                .flag(on -> nagios = on);
+        syntax.examples(
+                "raftctl health",
+                "raftctl health --max-lag 100 -o json",
+                "raftctl health --local -e 127.0.0.1:7001",
+                "raftctl health --nagios");
+    }
+
+    @Override
+    public Integer call() {
+        long maxLag = lagOption.entries();
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view = local
+                    ? ClusterView.ofNode(
+                            probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
+                    : probe.checkService(probe.view(maxLag, timeout), timeout);
+            if (nagios) {
+                globals().output().print(nagiosLine(view), json -> jsonFields(json, view));
+                return nagiosCode(view);
+            }
+            globals().output().print(document(view));
+            return code(view).exit();
+        } catch (Failure e) {
+            if (!nagios) {
+                throw e;
+            }
+            printUnknown(e);
+            return NAGIOS_UNKNOWN;
+        }
+    }
+
+    private static ErrorCode code(ClusterView view) {
+        return switch (view.verdict()) {
+            case HEALTHY -> ErrorCode.OK;
+            case DEGRADED -> ErrorCode.DEGRADED;
+            case UNAVAILABLE -> ErrorCode.NO_QUORUM;
+            case DIVERGED -> ErrorCode.DIVERGED;
+            case NO_ANSWER -> ErrorCode.UNREACHABLE;
+        };
+    }
+
+    private static Document document(ClusterView view) {
+        return new Document() {
+            @Override
+            public void text(TextPage page) {
+                ClusterSummary summary = ClusterSummary.of(view);
+                page.line(summary.tone(), summary.word(), summary.afterWord());
+                new Findings(view).causes().forEach(cause -> cause.summary().forEach(page::line));
+                PlainPasswords.notes(view).forEach(note -> page.line("note: " + note));
+            }
+
+            @Override
+            public void json(Json json) {
+                jsonFields(json, view);
+            }
+        };
+    }
+
+    private static void jsonFields(Json json, ClusterView view) {
+        StatusDocument.health(json, view);
+        StatusDocument.quorum(json, view);
+        json.strings("notes", PlainPasswords.notes(view));
+    }
+
+    /** Prints a failure to standard output, because Nagios does not read standard error. */
+    private void printUnknown(Failure failure) {
+        String message = String.valueOf(failure.getMessage());
+        globals()
+                .output()
+                .print(
+                        "RAFTD UNKNOWN - " + message.replace('|', '/'),
+                        json -> json.put("error", failure.code().name())
+                                .put("message", message)
+                                .put(
+                                        "next",
+                                        failure.next().isEmpty()
+                                                ? null
+                                                : String.join("\n", Steps.lines(failure.next())))
+                                .array(
+                                        "steps",
+                                        SuggestedCommands.of(globals()).address(failure.next()),
+                                        StepJson::write)
+                                .put("exitCode", NAGIOS_UNKNOWN));
+    }
+
+    private static String nagiosLine(ClusterView view) {
+        String state = switch (nagiosCode(view)) {
+            case 0 -> "OK";
+            case NAGIOS_WARNING -> "WARNING";
+            default -> "CRITICAL";
+        };
+        String reasons =
+                view.reasons().stream().map(Reason::message).collect(Collectors.joining("; "));
+        return "RAFTD " + state + " - " + StatusDocument.name(view.health())
+                + (reasons.isEmpty() ? "" : ": ") + reasons.replace('|', '/') + " | "
+                + performance(view);
+    }
+
+    /** Returns the node's lag in entries, or 0 if the lag is unknown. */
+    private static long lag(NodeView node) {
+        Progress progress = node.progress();
+        Long lag = progress == null ? null : progress.lag();
+        return lag == null ? 0 : lag;
+    }
+
+    private static String performance(ClusterView view) {
+        long lag = view.nodes().stream().mapToLong(HealthCommand::lag).max().orElse(0);
+        Quorum quorum = view.quorum();
+        return (quorum == null
+                        ? ""
+                        : "voters=" + quorum.voters() + " reachable=" + quorum.reachable()
+                                + " needed=" + quorum.needed() + " ")
+                + "lag=" + lag;
+    }
+
+    private static int nagiosCode(ClusterView view) {
+        return switch (code(view)) {
+            case OK -> 0;
+            case DEGRADED -> NAGIOS_WARNING;
+            default -> NAGIOS_CRITICAL;
+        };
+    }
+}

@@ -1,0 +1,91 @@
+package io.raftctl.status;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.output.Output;
+import io.raftctl.output.OutputFormat;
+import io.raftd.client.view.ClusterView;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl status}: prints a summary of the cluster and its nodes, once or repeatedly. */
+public final class StatusCommand extends Verb implements Callable<Integer> {
+    private static final String CLEAR = "\033[H\033[2J";
+
+    private boolean watch;
+
+    private Duration interval = Duration.ofSeconds(1);
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Show the cluster and its nodes",
+                "The first line shows the health, the leader, and how many more voters can fail."
+                        + " LAG is the number of log entries that a node still has to receive.",
+                "The field 'state' shows the memory used by all keys and client sessions,"
+                        + " and the limit for that memory. A session is the cluster's record of"
+                        + " one client's writes. The session ensures that a retried write takes"
+                        + " effect only once.",
+                "During an upgrade, the output also shows the feature level, which is the"
+                        + " version of the cluster's data formats. 'max' is the highest level"
+                        + " that all members support.",
+                "Use -o wide to see the cluster id, the feature level and more columns.",
+                "Exits with code 0 if any node answers, and with 3 otherwise.");
+        syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);
+        syntax.option("--interval")
+                .label("DURATION")
+                .about("time between refreshes with --watch (default 1s)")
+                .takes(Duration.class, value -> interval = value);
+        syntax.examples(
+                "raftctl status",
+                "raftctl status -o json",
+                "raftctl status --watch -o jsonl",
+                "raftctl -e 10.0.0.1:7001 status -o wide");
+    }
+
+    @Override
+    public Integer call() {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            if (watch) {
+                return watch(probe, timeout);
+            }
+            globals()
+                    .output()
+                    .print(document(probe.checkService(
+                            probe.view(ClusterProbe.MAX_LAG, timeout), timeout)));
+            return 0;
+        }
+    }
+
+    private int watch(ClusterProbe probe, Duration timeout) {
+        if (globals().format() == OutputFormat.JSON) {
+            throw Failure.usage("--watch cannot be used with -o json").withNext("-o jsonl");
+        }
+        Output output = globals().output();
+        boolean screen =
+                globals().console().isTerminal("STDOUT") && !globals().format().isJson();
+        while (true) {
+            StatusDocument status = document(
+                    probe.checkService(probe.tryView(ClusterProbe.MAX_LAG, timeout), timeout));
+            if (screen) {
+                output.write(CLEAR);
+            }
+            output.print(status);
+            if (!screen && !globals().format().isJson()) {
+                output.write("\n");
+            }
+            globals().pause(interval);
+        }
+    }
+
+    private StatusDocument document(ClusterView view) {
+        return new StatusDocument(
+                view, globals().machine().currentTimeMillis(), SuggestedCommands.of(globals()));
+    }
+}

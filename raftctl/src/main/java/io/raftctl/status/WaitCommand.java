@@ -1,0 +1,140 @@
+package io.raftctl.status;
+
+import io.raftctl.cli.Deadline;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.CatchUpWatch;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.WaitCondition;
+import io.raftctl.diagnosis.Findings;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code raftctl wait}: polls the cluster until all given conditions hold or the timeout expires.
+ */
+public final class WaitCommand extends Verb implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration MIN_POLL_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration MAX_POLL_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration INTERVAL = Duration.ofMillis(150);
+
+    private List<String> texts = List.of();
+
+    private @Nullable String node;
+    private boolean all;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Wait until a condition is true",
+                "With several conditions, waits until all are true at the same time."
+                        + " Keeps trying if nodes do not answer."
+                        + " Exits with code 5 when --timeout expires. Without that option,"
+                        + " it gives up after 60s in which no member was catching up.",
+                "",
+                "Conditions:",
+                "  leader           a leader is up and confirmed by a quorum",
+                "  healthy          raftctl health finds no problem, apart from warnings",
+                "                   about disk space, memory, TLS or backups",
+                "  voter=ID         the node is a voter",
+                "  member-count=N   the cluster has exactly N members, including learners",
+                "  applied=N        the leader has applied index N (see --node and --all)",
+                "  caught-up=ID     the node has applied the log up to a fixed target: the",
+                "                   leader's commit index at the moment when raftctl first",
+                "                   reaches both the leader and the node.",
+                "                   Later writes do not move the target. The node must also",
+                "                   have stored that much, and keep up with the leader");
+        syntax.parameters("COND", 1)
+                .about("one or more of the conditions above")
+                .takesAll(String.class, values -> texts = values);
+        syntax.option("--node")
+                .label("ID")
+                .about("check applied=N on this node instead of the leader")
+                .takes(String.class, value -> node = value);
+        syntax.option("--all").about("check applied=N on every member").flag(on -> all = on);
+        syntax.examples(
+                "raftctl wait leader",
+                "raftctl wait healthy member-count=3 --timeout 2m",
+                "raftctl wait caught-up=n2",
+                "raftctl wait applied=120 --all");
+    }
+
+    @Override
+    public Integer call() {
+        if (all && node != null) {
+            throw Failure.usage("--node cannot be used with --all").withNext("omit one of them");
+        }
+        List<WaitCondition> conditions = new ArrayList<>();
+        for (String text : texts) {
+            conditions.add(WaitCondition.parse(text, all, node));
+        }
+        return await(conditions, globals().timeout(TIMEOUT));
+    }
+
+    private int await(List<WaitCondition> conditions, Duration timeout) {
+        boolean service = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY));
+        Deadline deadline = globals().deadline(timeout);
+        CatchUpWatch members = new CatchUpWatch(globals());
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            while (true) {
+                Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
+                ClusterView seen = service
+                        ? probe.trySettledView(pollTimeout)
+                        : probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
+                ClusterView view = service ? probe.checkService(seen, pollTimeout) : seen;
+                List<WaitCondition> missing = conditions.stream()
+                        .filter(condition -> !condition.holds(view))
+                        .toList();
+                if (missing.isEmpty()) {
+                    return 0;
+                }
+                if (members.hasAdvanced(view) && !globals().hasTimeout()) {
+                    deadline = globals().deadline(timeout);
+                }
+                if (deadline.isOver()) {
+                    throw timedOut(probe, missing, view, timeout);
+                }
+                globals().pause(INTERVAL);
+            }
+        }
+    }
+
+    private Failure timedOut(
+            ClusterProbe probe, List<WaitCondition> missing, ClusterView view, Duration timeout) {
+        String after = " after " + Phrases.duration(timeout.toMillis());
+        if (!view.isAnswered()) {
+            return probe.noAnswer(view, ErrorCode.WAIT_TIMED_OUT)
+                    .withMessage("no node answers" + after)
+                    .withDetails(List.of("a starting node answers only when it has loaded its data;"
+                            + " --timeout gives it longer"));
+        }
+        String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
+        List<String> details = new ArrayList<>();
+        Step next = Step.run("doctor");
+        if (view.has(Reason.Code.NO_QUORUM)) {
+            message += ": " + view.quorum();
+            new Findings(view).causes().forEach(cause -> details.add(cause.brief()));
+        } else {
+            new Findings(view).causes().forEach(cause -> details.addAll(cause.summary()));
+        }
+        for (WaitCondition condition : missing) {
+            if (condition.node() != null && view.member(condition.node()) == null) {
+                details.add("no member '" + condition.node() + "'");
+                next = Step.run("member", "list");
+            }
+        }
+        return new Failure(ErrorCode.WAIT_TIMED_OUT, message)
+                .withDetails(details)
+                .withNext(next);
+    }
+}

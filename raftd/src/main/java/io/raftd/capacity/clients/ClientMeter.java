@@ -1,0 +1,92 @@
+package io.raftd.capacity.clients;
+
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.ResponseOrBuilder;
+import io.raftd.security.Permissions;
+
+/** Counts what one client does at this node, over all protocols. Use it only on the event loop. */
+public final class ClientMeter {
+    private final long id;
+    private final String name;
+    private final String host;
+    private final Answers reads = new Answers();
+    private final Answers writes = new Answers();
+    private final Answers others = new Answers();
+    private int connections;
+    private int watches;
+    private long receivedBytes;
+    private long sentBytes;
+
+    /** The answers to one kind of request. */
+    public static final class Answers {
+        private long served;
+        private long refused;
+
+        /** A redirect or a timeout is neither served nor refused. */
+        public void count(ResponseOrBuilder answer) {
+            ErrorCode code = ErrorCode.of(
+                    answer.getPreciseCode() == 0 ? answer.getCode() : answer.getPreciseCode());
+            switch (code == null ? ErrorCode.FAILED : code) {
+                case OK, NOT_FOUND, COMPARE_FAILED -> served++;
+                case BUSY, DENIED, TOO_LARGE, INVALID, STATE_FULL, NO_SPACE -> refused++;
+                default -> {}
+            }
+        }
+    }
+
+    ClientMeter(long id, String name, String host) {
+        this.id = id;
+        this.name = name;
+        this.host = host;
+    }
+
+    /** Returns where the answer to this request counts. */
+    public Answers answersTo(Request request) {
+        return switch (request.getOpCase()) {
+            case GET, SCAN -> reads;
+            case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE -> writes;
+            case TXN, LEASE, HISTORY -> Permissions.writes(request) ? writes : reads;
+            default -> others;
+        };
+    }
+
+    public void addConnections(int count) {
+        connections += count;
+    }
+
+    public void addWatches(int count) {
+        watches += count;
+    }
+
+    public void received(long bytes) {
+        receivedBytes += bytes;
+    }
+
+    public void sent(long bytes) {
+        sentBytes += bytes;
+    }
+
+    boolean isIdle() {
+        return connections == 0;
+    }
+
+    ClientTable.Totals totals() {
+        return new ClientTable.Totals(reads.served + writes.served, receivedBytes, sentBytes);
+    }
+
+    Activity.Usage report() {
+        return Activity.Usage.newBuilder()
+                .setId(id)
+                .setName(name)
+                .setHost(host)
+                .setConnections(connections)
+                .setWatches(watches)
+                .setReads(reads.served)
+                .setWrites(writes.served)
+                .setRefused(reads.refused + writes.refused + others.refused)
+                .setSentBytes(sentBytes)
+                .build();
+    }
+}

@@ -1,0 +1,33 @@
+package io.raftd.capacity.work;
+
+/**
+ * A clock that leaves out the pauses of the event loop, such as a long garbage collection or a
+ * stopped process. A client's slowness is measured with it, because a paused node cannot see what
+ * the client does. Deadlines that a client has set use the real time.
+ *
+ * <p>All arguments are readings of the monotonic clock, in ns. Call {@link #advance} at least twice
+ * a second.
+ */
+public final class RunningClock {
+    /** Any time beyond this between two calls of {@link #advance} is a pause. */
+    private static final long LONGEST_STEP_NS = 1_000_000_000;
+
+    private long advancedAt;
+    private long paused;
+
+    public RunningClock(long now) {
+        advancedAt = now;
+    }
+
+    /** Records that the loop is running, and returns this clock's time. */
+    public long advance(long now) {
+        paused += Math.max(0, now - advancedAt - LONGEST_STEP_NS);
+        advancedAt = now;
+        return at(now);
+    }
+
+    /** Returns this clock's time, given that there was no pause since the last advance. */
+    public long at(long now) {
+        return now - paused;
+    }
+}

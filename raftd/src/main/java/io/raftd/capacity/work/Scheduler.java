@@ -1,0 +1,75 @@
+package io.raftd.capacity.work;
+
+import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the jobs of all clients, a bounded amount in each turn of the event loop.
+ *
+ * <p>Lanes with work left take turns. A lane that was idle does not queue behind them: such lanes
+ * get the first half of each turn. A small read or a single event is therefore served at once,
+ * however many large reads are under way.
+ */
+public final class Scheduler {
+    /** The work of one turn, in the unit of {@link Quota}. It takes about a millisecond. */
+    public static final int TURN = 512 << 10;
+
+    /** The work of one lane before the next lane runs. */
+    public static final int SLICE = 64 << 10;
+
+    private final Runnable requestTurn;
+    private final ArrayDeque<Lane> fresh = new ArrayDeque<>();
+    private final ArrayDeque<Lane> busy = new ArrayDeque<>();
+
+    /**
+     * Creates a scheduler.
+     *
+     * @param requestTurn reports that there is work for {@link #runTurn} again
+     */
+    public Scheduler(Runnable requestTurn) {
+        this.requestTurn = requestTurn;
+    }
+
+    /** Returns a lane whose jobs can always run. */
+    public Lane lane() {
+        return lane(() -> true);
+    }
+
+    /**
+     * Returns a lane whose jobs run only while {@code ready} holds, for example while a socket has
+     * room. Its owner calls {@link Lane#resume} when that may have become true.
+     */
+    public Lane lane(BooleanSupplier ready) {
+        return new Lane(this, ready);
+    }
+
+    void schedule(Lane lane) {
+        if (!lane.scheduled) {
+            lane.scheduled = true;
+            fresh.add(lane);
+            requestTurn.run();
+        }
+    }
+
+    public boolean hasWork() {
+        return !fresh.isEmpty() || !busy.isEmpty();
+    }
+
+    /**
+     * Does the work of one turn, and returns how much that was. While {@link #hasWork} holds, the
+     * caller must come back after it has served its sockets.
+     */
+    public long runTurn() {
+        long done = 0;
+        while (done < TURN && hasWork()) {
+            boolean takeFresh = busy.isEmpty() || done < TURN / 2 && !fresh.isEmpty();
+            Lane lane = takeFresh ? fresh.remove() : busy.remove();
+            done += Quota.KEY + lane.run(SLICE);
+            lane.scheduled = lane.canRun();
+            if (lane.scheduled) {
+                busy.add(lane);
+            }
+        }
+        return done;
+    }
+}

@@ -1,0 +1,99 @@
+package io.raftd.capacity.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.security.Credentials;
+import io.raftd.security.Rights;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.tls.CertificateClaims;
+import java.security.cert.X509Certificate;
+import org.junit.jupiter.api.Test;
+
+class PoolTest {
+    private static final CertificateAuthority.Validity DAY = CertificateAuthority.Validity.days(1);
+    private static final CertificateAuthority CA = CertificateAuthority.create(DAY);
+
+    private final Pool pool = Pool.ofCount("watches", 1600);
+
+    private static Credentials caller(String name, AccessRole role) {
+        X509Certificate certificate =
+                CA.issue(name, CertificateClaims.ofClient(role, ""), DAY).certificate();
+        return new Credentials(
+                "10.0.0.1",
+                true,
+                new Credentials.Certified(certificate, Rights.of(role)),
+                null,
+                false,
+                null);
+    }
+
+    private static int takeAll(Pool.Account account) {
+        int taken = 0;
+        while (account.take(1)) {
+            taken++;
+        }
+        return taken;
+    }
+
+    private void takeAllWithManyConnections(Credentials caller) {
+        for (int i = 0; i < 2000; i++) {
+            takeAll(pool.account(caller));
+        }
+    }
+
+    @Test
+    void aConnectionLeavesAQuarter() {
+        Pool.Account leaky = pool.account(Credentials.ANYONE);
+        assertThat(takeAll(leaky)).isEqualTo(1125);
+        assertThat(takeAll(pool.account(Credentials.ANYONE))).isEqualTo(281);
+        leaky.release(1125);
+        assertThat(pool.used()).isEqualTo(281);
+    }
+
+    @Test
+    void aCertificateLeavesAnEighthAndIsNamed() {
+        Credentials leaky = caller("web", AccessRole.WRITER);
+        takeAllWithManyConnections(leaky);
+        assertThat(pool.account(leaky).refusal())
+                .isEqualTo("too many watches: 1312 of 1600 are in use, 1312 by certificate 'web';"
+                        + " next: raftctl doctor");
+        assertThat(pool.account(caller("db", AccessRole.WRITER)).take(100)).isTrue();
+        assertThat(pool.usage())
+                .extracting(PoolUsage::getUsed, PoolUsage::getLargest, PoolUsage::getLargestUsed)
+                .containsExactly(1412L, "certificate 'web'", 1312L);
+    }
+
+    @Test
+    void adminsAndNodesFindRoomInAFullPool() {
+        takeAllWithManyConnections(Credentials.ANYONE);
+        assertThat(pool.account(caller("web", AccessRole.WRITER)).take(1)).isFalse();
+        takeAllWithManyConnections(caller("root", AccessRole.ADMIN));
+        assertThat(pool.used()).isGreaterThan(1500);
+        assertThat(pool.nodeAccount("other nodes").take(10)).isTrue();
+    }
+
+    @Test
+    void aSmallCallFitsWhenLargeOnesDoNot() {
+        Pool memory = Pool.ofBytes("requests", () -> 16 << 20);
+        assertThat(memory.account(Credentials.ANYONE).take(15 << 20)).isTrue();
+        assertThat(memory.account(Credentials.ANYONE).take(20_000)).isFalse();
+        assertThat(memory.account(Credentials.ANYONE).take(2000)).isTrue();
+    }
+
+    @Test
+    void lowerLimitLeavesRoomBesideWhatIsInUse() {
+        long[] planned = {32 << 20};
+        Pool memory = Pool.ofBytes("requests", () -> planned[0]);
+        Pool.Account streams = memory.account(Credentials.ANYONE);
+        Pool.Account other = memory.account(Credentials.ANYONE);
+        assertThat(streams.take(16 << 20)).isTrue();
+        planned[0] = 2 << 20;
+        assertThat(other.take(4 << 20)).isFalse();
+        assertThat(other.take(1 << 20)).isTrue();
+        other.release(1 << 20);
+        streams.release(16 << 20);
+        assertThat(memory.limit()).isEqualTo(2 << 20);
+    }
+}
