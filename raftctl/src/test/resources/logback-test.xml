@@ -8,6 +8,7 @@
   <!-- Simulated nodes warn of every fault. -->
   <logger name="io.raftd.assembly" level="error"/>
   <logger name="io.raftd.server" level="error"/>
+  <logger name="io.raftd.transport" level="error"/>
   <root level="warn">
     <appender-ref ref="stderr"/>
   </root>

@@ -48,9 +48,12 @@ import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.text.Advice;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.HandshakeInfo;
+import io.raftd.transport.LinkFaults;
 import io.raftd.transport.Listener;
 import io.raftd.transport.PeerLinks;
+import io.raftd.transport.SocketDialer;
 import io.raftd.transport.Sockets;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -129,10 +132,11 @@ final class Daemon {
                 access.tls(),
                 this::rightsRevision);
         long timeoutMs = config.timing().electionTimeout().toMillis();
-        links = new PeerLinks(sockets, local, timeoutMs, host, this.fatal);
-        if (instruments.faults() != null) {
-            links.inject(instruments.faults().links());
-        }
+        LinkFaults faults =
+                instruments.faults() == null ? null : instruments.faults().links();
+        SocketDialer dialer =
+                new SocketDialer(sockets, InetAddress::getByName, access.tls(), faults, this.fatal);
+        links = new PeerLinks(dialer, local, timeoutMs, host);
 
         assembly = new NodeAssembly(stored, setup, resources(stored, instruments, fatal), host);
         node = assembly.node();
@@ -149,7 +153,7 @@ final class Daemon {
         etcd = new LazyRpcServer(() -> etcdApi(instruments.pages(), setup.requests()), pools);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
-        listener = new Listener(sockets, local, links, nodeLoop, admission(), claim);
+        listener = new Listener(dialer, links, nodeLoop, admission(), claim);
     }
 
     /** {@code unrecorded} gets a failure of the journal's own thread. */

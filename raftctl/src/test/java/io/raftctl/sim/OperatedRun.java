@@ -63,15 +63,30 @@ final class OperatedRun {
         world.observe(this::strikeInChange);
     }
 
-    /** The timeouts are raftd's defaults. Sizes are scaled down, and slow links with them. */
+    /**
+     * No election timeout is above raftd's default, because the promises count in seconds. Sizes
+     * are scaled down, and slow links with them.
+     */
     static SimPlan plan(long seed, int machines, SeededRandom random) {
-        return plan(seed, machines, random.pick(List.of(30, 1000)));
+        long timeoutMs = random.fork("timeout").pick(List.of(500, 750, 1000, 1000));
+        return plan(seed, machines, random.pick(List.of(30, 1000)), timeoutMs * MILLISECOND);
     }
 
     static SimPlan plan(long seed, int machines, int snapshotEntries) {
+        return plan(seed, machines, snapshotEntries, SECOND);
+    }
+
+    static SimPlan plan(long seed, int machines, int snapshotEntries, long electionTimeout) {
         SimPlan calm = SimPlan.calm(seed, machines);
         Settings settings = new Settings(
-                SECOND, SECOND / 10, 4 << 10, 32 << 10, 16 << 10, 16 << 10, 4 << 10, 20);
+                electionTimeout,
+                Math.max(SECOND, electionTimeout) / 10,
+                4 << 10,
+                32 << 10,
+                16 << 10,
+                16 << 10,
+                4 << 10,
+                20);
         return new SimPlan(
                 seed,
                 machines,

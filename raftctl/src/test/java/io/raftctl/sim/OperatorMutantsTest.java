@@ -51,6 +51,7 @@ class OperatorMutantsTest {
             assertThatCode(() -> {
                         new OperatedRun(found, 1).run();
                         new MistakenRun(found, 1).run();
+                        new ElectionRun(found, 1).run();
                     })
                     .as("that seed without the mutant")
                     .doesNotThrowAnyException();

@@ -20,6 +20,12 @@ class OperatorSearch {
         search(seed -> new MistakenRun(seed, 1).run());
     }
 
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void elections() {
+        search(seed -> new ElectionRun(seed, 1).run());
+    }
+
     private static void search(LongConsumer run) {
         long first = Long.getLong("hunt.from", 1);
         for (long seed = first; seed < first + OperatorTest.SOAK_SEEDS; seed++) {

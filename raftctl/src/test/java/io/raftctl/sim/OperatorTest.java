@@ -122,6 +122,24 @@ class OperatorTest {
         run(TestRun.freshSeed(), TestRun.scaled(MISTAKEN_SOAK_SEEDS), OperatorTest::mistaken);
     }
 
+    @Test
+    @Tag(Sample.TAG)
+    void connectedMajorityElectsALeader() {
+        run(TestRun.seed(1), TestRun.scaled(Sample.of(3, 20)), OperatorTest::elections);
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void connectedMajorityElectsALeaderForManySeeds() {
+        run(TestRun.freshSeed(), TestRun.scaled(5 * BATCH), OperatorTest::elections);
+    }
+
+    private static Set<Void> elections(long seed) {
+        new ElectionRun(seed, REPORTED_LINES).run();
+        return Set.of();
+    }
+
     private static Set<MistakenRun.Mishap> mistaken(long seed) {
         return new MistakenRun(seed, REPORTED_LINES).run();
     }

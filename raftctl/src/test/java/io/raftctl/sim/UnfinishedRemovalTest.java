@@ -4,17 +4,14 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A leader removes itself. Before the other voter has the last configuration, some move. */
 class UnfinishedRemovalTest {
-    private boolean struck;
-
     @ParameterizedTest
     @CsvSource({"true, false", "false, true", "true, true"})
     void doctorLeadsToALeader(boolean leaderMoves, boolean otherMoves) {
@@ -26,19 +23,20 @@ class UnfinishedRemovalTest {
         assertThat(writer.commitsWithin(20 * SECOND)).isTrue();
         SimNode leader = requireNonNull(world.leader());
         SimNode other = world.nodes().get(1 - leader.endpoint());
-        world.observe((node, event) -> {
-            if (!struck
-                    && event instanceof Event.ConfigurationChanged changed
-                    && changed.configuration().members().size() == 1) {
-                struck = true;
-                troubles.obstruct(leader, other, 3);
-            }
-        });
+        world.run(SECOND);
+        long joint = world.invariants().committedIndex() + 1;
+        Runnable mend = world.network()
+                .addObstacle(
+                        (from, to, message) -> message instanceof Message.AppendEntries append
+                                && append.entries().stream()
+                                        .anyMatch(entry -> entry.index() > joint),
+                        () -> {});
         raftctl.run("member", "remove", leader.id());
         troubles.moveAway(world.nodes().stream()
                 .filter(node -> node == leader ? leaderMoves : otherMoves)
                 .toList());
-        troubles.mendLinks(List.of(leader));
+        troubles.changed();
+        mend.run();
         assertThat(writer.commitsWithin(20 * SECOND)).isFalse();
 
         world.guarded(

@@ -10,7 +10,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.raftd.capacity.clients.Pool;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -18,10 +17,8 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.NodeId;
-import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Welcome;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
 import io.raftd.security.Denial;
@@ -30,7 +27,6 @@ import io.raftd.security.Permissions;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
 import java.io.IOException;
-import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -122,7 +118,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             sender = sender.forwarding();
         }
         listener.onHello(hello);
-        checkTarget(hello);
+        listener.local.checkTarget(hello);
         if (!hello.getCluster().isEmpty() && listener.local.cluster() == null) {
             // This is normal while a cluster forms. If it lasts, the caller warns.
             RejectHandler.send(
@@ -137,11 +133,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 return;
             }
             case PEER -> {
-                checkCluster(hello);
-                admitNode(ctx, FrameKind.MESSAGE, hello);
+                admitNode(ctx, hello);
                 listener.admission.logins().expectRights(hello.getRightsRevision());
             }
-            case BIRTH -> admitNode(ctx, FrameKind.BIRTH, hello);
+            case BIRTH -> admitNode(ctx, hello);
             default ->
                 throw new FrameException(ErrorCode.INVALID, "the HELLO has an unknown purpose");
         }
@@ -189,31 +184,6 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void checkTarget(Hello hello) throws FrameException {
-        ReplicaId self = listener.local.self();
-        if (!hello.getTargetNode().isEmpty() && !hello.getTargetNode().equals(self.node())) {
-            throw mismatch("this is node " + self.node() + ", not " + hello.getTargetNode());
-        }
-        if (!hello.getTargetDisk().isEmpty()
-                && !hello.getTargetDisk().equals(Uuids.bytes(self.disk()))) {
-            throw mismatch("this is " + self
-                    + ", but another disk was expected; was the data directory replaced?");
-        }
-        UUID cluster = listener.local.cluster();
-        if (!hello.getCluster().isEmpty()
-                && cluster != null
-                && !hello.getCluster().equals(Uuids.bytes(cluster))) {
-            throw mismatch(self.node() + " belongs to another cluster, " + cluster);
-        }
-    }
-
-    private static void checkCluster(Hello hello) throws FrameException {
-        if (hello.getCluster().isEmpty() || hello.getTargetDisk().isEmpty()) {
-            throw new FrameException(
-                    ErrorCode.INVALID, "the HELLO of a peer names no cluster or target");
-        }
-    }
-
     /** Counts a client's connection, and returns the account that pays for it. */
     private Pool.Account charge(ChannelHandlerContext ctx, Hello hello, Credentials client)
             throws FrameException {
@@ -221,7 +191,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         boolean named = !hello.getCluster().isEmpty();
         String claimed = listener.claim.refusal();
         if (claimed != null && !named) {
-            throw mismatch(claimed);
+            throw HandshakeInfo.mismatch(claimed);
         }
         Pool.Account account = hello.getNode().isEmpty()
                 ? admission.connections().account(client)
@@ -294,54 +264,16 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void admitNode(ChannelHandlerContext ctx, FrameKind kind, Hello hello)
-            throws IOException {
-        String stored =
-                hello.getStoredAddress().isEmpty() ? hello.getAddress() : hello.getStoredAddress();
-        ReplicaId from;
-        try {
-            from = ReplicaIdCodec.replica(hello.getNode(), hello.getDisk());
-            ReplicaIdCodec.address(hello.getAddress());
-            ReplicaIdCodec.address(stored);
-        } catch (IllegalArgumentException e) {
-            throw new FrameException(
-                    ErrorCode.INVALID, "invalid HELLO from a node: " + e.getMessage());
-        }
-        LinkFaults faults = listener.links.faults();
-        if (faults != null) {
-            faults.checkReachable(from.node());
-        }
-        ReplicaId self = listener.local.self();
-        if (from.equals(self)) {
-            throw mismatch("this is " + self + " itself");
-        }
-        if (kind == FrameKind.MESSAGE && listener.local.hasRemoved(from)) {
-            throw listener.local.removed(from);
-        }
-        FrameException outdated = listener.local.outdated(from.node(), hello.getFeatureLevel());
-        if (outdated != null) {
-            throw outdated;
-        }
-        if (kind == FrameKind.MESSAGE) {
-            PeerCapabilities capabilities =
-                    new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes());
-            listener.links.met(
-                    from,
-                    new PeerLinks.Announcement(hello.getAddress(), stored, ctx.channel()),
-                    capabilities);
-        } else if (hello.getJoining()) {
-            listener.links.joiners().add(ctx.channel(), hello);
-        }
+    private void admitNode(ChannelHandlerContext ctx, Hello hello) throws IOException {
+        InboundLink link = listener.links.accept(hello);
+        ctx.channel().closeFuture().addListener(closed -> listener.links.ended(link));
         ctx.pipeline()
                 .addFirst(new ReadTimeoutHandler(
                         listener.admission.silenceMs(), TimeUnit.MILLISECONDS));
-        admit(
-                ctx,
-                FrameLimits.PEER,
-                listener.peerBudget,
-                new InboundPeer(kind, from, hello.getAddress(), listener));
+        admit(ctx, FrameLimits.PEER, listener.peerBudget, new InboundPeer(link, listener));
+        LinkFaults faults = listener.dialer.faults();
         if (faults != null) {
-            ctx.pipeline().addAfter(ctx.name(), null, faults.handlerFor(from.node()));
+            ctx.pipeline().addAfter(ctx.name(), null, faults.handlerFor(link.from.node()));
         }
     }
 
@@ -350,9 +282,5 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         ChannelPipeline pipeline = ctx.pipeline();
         pipeline.get(FrameDecoder.class).admit(limits, budget);
         pipeline.addAfter(ctx.name(), null, next);
-    }
-
-    private static FrameException mismatch(String message) {
-        return new FrameException(ErrorCode.MISMATCH, message);
     }
 }

@@ -46,6 +46,29 @@ public record HandshakeInfo(
         return status.get().cluster();
     }
 
+    /** Throws if the HELLO is meant for another node, disk or cluster. */
+    void checkTarget(Hello hello) throws FrameException {
+        ReplicaId self = self();
+        if (!hello.getTargetNode().isEmpty() && !hello.getTargetNode().equals(self.node())) {
+            throw mismatch("this is node " + self.node() + ", not " + hello.getTargetNode());
+        }
+        if (!hello.getTargetDisk().isEmpty()
+                && !hello.getTargetDisk().equals(Uuids.bytes(self.disk()))) {
+            throw mismatch("this is " + self
+                    + ", but another disk was expected; was the data directory replaced?");
+        }
+        UUID cluster = cluster();
+        if (!hello.getCluster().isEmpty()
+                && cluster != null
+                && !hello.getCluster().equals(Uuids.bytes(cluster))) {
+            throw mismatch(self.node() + " belongs to another cluster, " + cluster);
+        }
+    }
+
+    static FrameException mismatch(String message) {
+        return new FrameException(ErrorCode.MISMATCH, message);
+    }
+
     /** Returns whether a committed configuration has removed the replica. */
     boolean hasRemoved(ReplicaId replica) {
         NodeStatus now = status.get();

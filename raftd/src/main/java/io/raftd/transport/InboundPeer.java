@@ -3,11 +3,9 @@ package io.raftd.transport;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.raftd.node.port.Input;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
-import io.raftd.raft.model.ReplicaId;
 
 /**
  * Handles an incoming connection from another node. The handler decodes Raft messages or bootstrap
@@ -19,19 +17,12 @@ import io.raftd.raft.model.ReplicaId;
  * keepalive replies, and tells the local node that the sender is alive.
  */
 final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
-    private final FrameKind kind;
-    private final ReplicaId from;
-    private final ReplicaId to;
-    private final String address;
+    private final InboundLink link;
     private final Listener listener;
     private final Throttle unfinished;
 
-    /** The {@code kind} is MESSAGE for a Raft connection, or BIRTH for a bootstrap connection. */
-    InboundPeer(FrameKind kind, ReplicaId from, String address, Listener listener) {
-        this.kind = kind;
-        this.from = from;
-        this.to = listener.local.self();
-        this.address = address;
+    InboundPeer(InboundLink link, Listener listener) {
+        this.link = link;
         this.listener = listener;
         this.unfinished = new Throttle(listener.links.progressInterval());
     }
@@ -39,10 +30,10 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event == FrameDecoder.UNFINISHED
-                && kind == FrameKind.MESSAGE
+                && link.kind == FrameKind.MESSAGE
                 && unfinished.pass(ctx.executor().ticker().nanoTime()) >= 0) {
             ctx.writeAndFlush(FrameBuffers.KEEPALIVE, ctx.voidPromise());
-            listener.inbox.offer(new Input.Receiving(from));
+            listener.inbox.offer(new Input.Receiving(link.from));
         }
         ctx.fireUserEventTriggered(event);
     }
@@ -50,39 +41,10 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws FrameException {
         if (FrameBuffers.isKeepalive(frame)) {
-            checkMembership();
+            link.checkMembership();
             ctx.writeAndFlush(frame, ctx.voidPromise());
             return;
         }
-        if (frame.kind() != kind) {
-            throw new FrameException(
-                    ErrorCode.INVALID, frame.kind() + " frame on a connection for " + kind);
-        }
-        listener.inbox.offer(input(frame));
-    }
-
-    /**
-     * Throws if the peer has been removed from the cluster. This is checked only when a keepalive
-     * arrives, because the check has to fetch the node's status, which is costly.
-     */
-    private void checkMembership() throws FrameException {
-        if (kind == FrameKind.MESSAGE && listener.local.hasRemoved(from)) {
-            throw listener.local.removed(from);
-        }
-    }
-
-    private Input input(Frame frame) throws FrameException {
-        try {
-            if (kind == FrameKind.MESSAGE && frame.header().length == 0) {
-                return new Input.Reported(from, HealthCodec.decode(frame));
-            }
-            return kind == FrameKind.BIRTH
-                    ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
-                    : new Input.Received(
-                            MessageCodec.decode(frame, from, to, listener.links.timer()));
-        } catch (IllegalArgumentException e) {
-            throw new FrameException(
-                    ErrorCode.INVALID, from + " sent a bad " + kind + ": " + e.getMessage());
-        }
+        listener.inbox.offer(link.input(frame));
     }
 }

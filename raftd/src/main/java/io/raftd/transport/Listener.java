@@ -76,6 +76,7 @@ public final class Listener {
             long silenceMs) {}
 
     final HandshakeInfo local;
+    final SocketDialer dialer;
     final PeerLinks links;
     final Inbox inbox;
     final Admission admission;
@@ -99,14 +100,14 @@ public final class Listener {
      * replica.
      */
     public Listener(
-            Sockets sockets,
-            HandshakeInfo local,
+            SocketDialer dialer,
             PeerLinks links,
             Inbox inbox,
             Admission admission,
             AddressClaim claim) {
-        this.sockets = sockets;
-        this.local = local;
+        this.dialer = dialer;
+        sockets = dialer.sockets();
+        local = links.local;
         this.links = links;
         this.inbox = inbox;
         this.admission = admission;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * so a name that takes long delays nobody else. Callers that ask for the same name share one
  * lookup, which limits the threads to the number of peers.
  */
-final class NameLookups {
+public final class NameLookups {
     /** Looks up a name, and may block. */
-    interface Resolver {
+    public interface Resolver {
         InetAddress resolve(String host) throws UnknownHostException;
     }
 

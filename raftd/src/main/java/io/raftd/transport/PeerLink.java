@@ -3,16 +3,8 @@ package io.raftd.transport;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ConnectTimeoutException;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.PeerHealth;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
@@ -23,17 +15,10 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.security.Credentials;
-import io.raftd.security.NodeTls;
-import io.raftd.tls.Certificates;
-import io.raftd.tls.TlsException;
-import java.io.IOException;
+import io.raftd.transport.Dialer.Connection;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,10 +27,16 @@ import org.slf4j.event.Level;
 /**
  * The outgoing connection to one other node. The link keeps reconnecting, one attempt at a time,
  * until {@link #close} is called. Messages are dropped while the link is disconnected or its write
- * buffer is above the high water mark.
+ * buffer is above the high water mark. This class does no I/O.
  */
-final class PeerLink implements ForwardingLink {
+public final class PeerLink implements ForwardingLink {
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
+
+    /**
+     * The first delay of the retry backoff. After losing a stable connection, a link makes one
+     * immediate attempt before it backs off.
+     */
+    static final long FIRST_DELAY_MS = 50;
 
     /** How much later than this node a peer may start without a warning. */
     private static final long START_NANOS = 60_000_000_000L;
@@ -55,23 +46,20 @@ final class PeerLink implements ForwardingLink {
 
     private static final String SILENT = "it stopped answering";
 
-    /**
-     * The error texts for ECONNREFUSED. Netty's native transport reports the errno value. The JVM
-     * reports only the operating system's message. The launcher script sets the locale so that this
-     * message is in English.
-     */
-    private static final List<String> REFUSED = List.of("error(-111)", "Connection refused");
-
+    private final PeerLinks links;
     private final Dialer dialer;
     private final String name;
     private final String address;
     private final Hello.Purpose purpose;
     private final @Nullable ReplicaId target;
 
-    private @Nullable Channel ready;
-    private @Nullable Channel connection;
-    /** The next connection attempt, or null if none is scheduled. */
-    private @Nullable Future<?> waiting;
+    private @Nullable Connection ready;
+    private @Nullable Connection connection;
+
+    /** Whether the next connection attempt is scheduled. */
+    private boolean waiting;
+
+    private long attempts;
 
     /** The time of the last connection attempt, in nanoseconds. */
     private long dialledAt;
@@ -85,9 +73,6 @@ final class PeerLink implements ForwardingLink {
 
     /** Whether the last logged problem may only have been a peer that starts later. */
     private boolean wasEarly;
-
-    /** Whether the last refusal was a mismatch, as from a founder that has no cluster yet. */
-    private boolean mismatched;
 
     private int failures;
     private int unanswered;
@@ -104,9 +89,6 @@ final class PeerLink implements ForwardingLink {
 
     private @Nullable String problem;
 
-    /** Whether the next attempt skips TLS, because the peer has just answered without TLS. */
-    private boolean tryPlain;
-
     /**
      * Receives the responses to the client requests that this link forwards. It is null if the link
      * does not forward requests.
@@ -114,9 +96,10 @@ final class PeerLink implements ForwardingLink {
     private @Nullable Receiver receiver;
 
     /** If {@code target} is null, the link accepts any node that answers at the address. */
-    PeerLink(Dialer dialer, Hello.Purpose purpose, String address, @Nullable ReplicaId target) {
-        this.dialer = dialer;
-        createdAt = dialer.loop().ticker().nanoTime();
+    PeerLink(PeerLinks links, Hello.Purpose purpose, String address, @Nullable ReplicaId target) {
+        this.links = links;
+        dialer = links.dialer;
+        createdAt = dialer.nanoTime();
         this.purpose = purpose;
         this.address = address;
         this.target = target;
@@ -153,16 +136,22 @@ final class PeerLink implements ForwardingLink {
 
     @Override
     public void request(Frame frame) {
-        Channel c = requireNonNull(ready);
-        c.write(frame, c.voidPromise());
+        requireNonNull(ready).write(frame);
         dirty = true;
     }
 
-    private FrameDecoder decoder() {
-        return receiver == null
-                ? new FrameDecoder(FrameLimits.PEER, dialer.budget())
-                : new FrameDecoder(
-                        FrameLimits.ANSWER, new ByteBudget(FrameLimits.ANSWER.maxHeader()));
+    /** Returns the id of the node that must answer, or null for any. */
+    @Nullable
+    String node() {
+        return target == null ? null : target.node();
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean forwards() {
+        return receiver != null;
     }
 
     String address() {
@@ -182,9 +171,7 @@ final class PeerLink implements ForwardingLink {
 
     /** Returns the time since a working connection was lost, or 0. */
     long downMs() {
-        return ready != null || lostAt == null
-                ? 0
-                : (dialer.loop().ticker().nanoTime() - lostAt) / 1_000_000;
+        return ready != null || lostAt == null ? 0 : (dialer.nanoTime() - lostAt) / 1_000_000;
     }
 
     /** Returns whether the other node has ever refused this link. */
@@ -202,7 +189,7 @@ final class PeerLink implements ForwardingLink {
         if (faults != null && target != null && faults.drops(target.node())) {
             return "an injected fault drops messages";
         }
-        return unanswered * dialer.tickMs() > REPORTED_SILENCE_MS ? SILENT : null;
+        return unanswered * links.tickMs() > REPORTED_SILENCE_MS ? SILENT : null;
     }
 
     /** Returns whether the link is down, and not only because its first attempt is in progress. */
@@ -221,13 +208,14 @@ final class PeerLink implements ForwardingLink {
      * id of a keepalive that the peer sends unasked.
      */
     private long ageNs() {
-        return Math.max(1, dialer.loop().ticker().nanoTime() - dialledAt);
+        return Math.max(1, dialer.nanoTime() - dialledAt);
     }
 
     void dial() {
-        waiting = null;
+        waiting = false;
+        attempts++;
         if (!closed) {
-            dialledAt = dialer.loop().ticker().nanoTime();
+            dialledAt = dialer.nanoTime();
             dialer.resolve(address, this::connect, this::failed);
         }
     }
@@ -239,75 +227,66 @@ final class PeerLink implements ForwardingLink {
      * connections keep failing could trigger each other's attempts in a busy loop.
      */
     void peerConnected() {
-        Future<?> next = waiting;
-        if (next != null && next.cancel(false)) {
-            waiting = dialer.soon(dialledAt, this::dial);
+        if (waiting) {
+            dialAfter(Math.max(0, FIRST_DELAY_MS - ageNs() / 1_000_000));
         }
     }
 
+    /** Retries with exponential backoff, up to the election timeout, less a random half at most. */
     private void dialLater() {
-        if (!closed) {
-            waiting = dialer.later(failures++, this::dial);
+        long delay = Math.min(links.electionTimeoutMs, FIRST_DELAY_MS << Math.min(failures++, 16));
+        dialAfter(delay / 2 + dialer.random(delay / 2 + 1));
+    }
+
+    private void dialAfter(long delayMs) {
+        long before = attempts;
+        waiting = !closed;
+        if (waiting) {
+            dialer.schedule(
+                    () -> {
+                        if (attempts == before) {
+                            dial();
+                        }
+                    },
+                    delayMs);
         }
     }
 
     private void connect(InetSocketAddress to) {
-        if (closed) {
-            return;
+        if (!closed) {
+            connection = dialer.connection(this);
+            connection.open(to);
         }
-        NodeTls tls = tryPlain ? null : dialer.local().tls();
-        tryPlain = false;
-        ChannelFuture connecting = dialer.bootstrap()
-                .handler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        channel.pipeline().addLast(decoder()).addLast(new FrameEncoder());
-                        LinkFaults faults = dialer.faults();
-                        if (faults != null && target != null) {
-                            channel.pipeline().addLast(faults.handlerFor(target.node()));
-                        }
-                        channel.pipeline().addLast(new Connection(tls));
+    }
+
+    /** Starts the timeout of the handshake, once the other side has accepted the connection. */
+    void accepted() {
+        long attempt = attempts;
+        dialer.schedule(
+                () -> {
+                    if (attempts == attempt && connection != null && ready == null) {
+                        failed("no answer to the handshake");
                     }
-                })
-                .connect(to);
-        connection = dialer.own(connecting.channel());
-        connecting.addListener(done -> {
-            if (!done.isSuccess()) {
-                notConnected(done.cause());
-            }
-        });
+                },
+                Handshake.TIMEOUT_MS);
     }
 
-    /**
-     * Returns the operating system's error text, without the name of the system call, which Netty
-     * adds as a prefix.
-     */
-    static String reason(Throwable cause) {
-        if (cause instanceof ConnectTimeoutException) {
-            return "connection timed out";
-        }
-        String message = String.valueOf(cause.getMessage());
-        int words = message.indexOf("): ") < 0 ? 0 : message.indexOf("): ") + 3;
-        int address = message.indexOf(": ", words);
-        return message.substring(words, address < 0 ? message.length() : address);
-    }
-
-    private void notConnected(Throwable cause) {
-        failed(reason(cause));
-        if (reset && isRefused(cause) && !closed && target != null) {
+    /** Handles ECONNREFUSED. */
+    void nobodyListens(String why) {
+        failed(why, true);
+        if (reset && !closed && target != null) {
             reset = false;
-            dialer.events().gone(target);
+            links.events.gone(target);
         }
-    }
-
-    static boolean isRefused(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        return REFUSED.stream().anyMatch(message::contains);
     }
 
     /** Records the failure and schedules a retry. */
-    private void failed(String why) {
-        disconnected(why);
+    void failed(String why) {
+        failed(why, false);
+    }
+
+    private void failed(String why, boolean mayStartLater) {
+        disconnected(why, mayStartLater);
         dialLater();
     }
 
@@ -316,10 +295,10 @@ final class PeerLink implements ForwardingLink {
      * for at least one call of {@link #tick}. After losing a stable connection, this link
      * reconnects at once to find out whether the peer is still running.
      */
-    private void ended(String why) {
+    void ended(String why) {
         boolean worked = ready != null;
         boolean held = worked && failures == 0;
-        disconnected(why);
+        disconnected(why, false);
         reset |= worked;
         if (held) {
             failures++;
@@ -330,14 +309,12 @@ final class PeerLink implements ForwardingLink {
     }
 
     /** Marks the link as down. Logs the reason unless it equals the previous reason. */
-    private void disconnected(String why) {
+    private void disconnected(String why, boolean mayStartLater) {
         roundTripUs = null;
-        lostAt = ready == null ? lostAt : (Long) dialer.loop().ticker().nanoTime();
-        ready = null;
-        connection = null;
-        boolean early = lostAt == null
-                && (mismatched || REFUSED.stream().anyMatch(why::contains))
-                && dialer.loop().ticker().nanoTime() - createdAt < START_NANOS;
+        lostAt = ready == null ? lostAt : (Long) dialer.nanoTime();
+        hangUp();
+        boolean early =
+                lostAt == null && mayStartLater && dialer.nanoTime() - createdAt < START_NANOS;
         if (!closed && (!why.equals(problem) || early != wasEarly)) {
             log.atLevel(early ? Level.INFO : Level.WARN).log("no connection to {}: {}", name, why);
             wasEarly = early;
@@ -350,9 +327,9 @@ final class PeerLink implements ForwardingLink {
 
     /** Queues a frame or a Raft message until the next flush. */
     void send(Object message) {
-        Channel c = ready;
+        Connection c = ready;
         if (c != null && c.isWritable()) {
-            c.write(message, c.voidPromise());
+            c.write(message);
             dirty = true;
         }
     }
@@ -372,30 +349,27 @@ final class PeerLink implements ForwardingLink {
      * can take a long time to detect a dead peer.
      */
     void tick() {
-        Channel c = ready;
+        Connection c = ready;
         if (c == null) {
             return;
         }
         failures = 0;
-        if (unanswered * dialer.tickMs() >= dialer.maxSilenceMs()) {
-            lose(SILENT);
+        if (unanswered * links.tickMs() >= Math.max(1000, 2 * links.electionTimeoutMs)) {
+            failed(SILENT);
         } else {
             unanswered++;
-            c.writeAndFlush(FrameBuffers.keepalive(ageNs()), c.voidPromise());
-        }
-    }
-
-    private void lose(String why) {
-        Channel c = connection;
-        failed(why);
-        if (c != null) {
-            c.close();
+            c.write(FrameBuffers.keepalive(ageNs()));
+            c.flush();
         }
     }
 
     @Override
     public void close() {
         closed = true;
+        hangUp();
+    }
+
+    private void hangUp() {
         ready = null;
         if (connection != null) {
             connection.close();
@@ -403,8 +377,8 @@ final class PeerLink implements ForwardingLink {
         }
     }
 
-    private Hello hello() {
-        Hello.Builder hello = dialer.local().hello().setPurpose(purpose);
+    Hello hello() {
+        Hello.Builder hello = links.local.hello().setPurpose(purpose);
         if (target != null) {
             hello.setTargetNode(target.node()).setTargetDisk(Uuids.bytes(target.disk()));
         }
@@ -414,164 +388,61 @@ final class PeerLink implements ForwardingLink {
         return hello.build();
     }
 
-    /** Handles one connection, from sending the HELLO until the connection closes. */
-    private final class Connection extends SimpleChannelInboundHandler<Frame> {
-        private final @Nullable NodeTls tls;
-        private boolean helloSent;
-
-        Connection(@Nullable NodeTls tls) {
-            this.tls = tls;
+    /** Handles a frame that has arrived after the HELLO was sent. */
+    void received(Frame frame) throws InvalidProtocolBufferException {
+        unanswered = 0;
+        if (frame.kind() == FrameKind.REFUSED) {
+            this.refused = true;
+            Refused refused = Refused.parseFrom(frame.header());
+            ErrorCode code = ErrorCode.of(refused.getCode());
+            if (code == ErrorCode.REMOVED) {
+                links.events.removed(name);
+            }
+            failed(
+                    "refused, " + (code == null ? refused.getCode() : code) + ": "
+                            + refused.getMessage(),
+                    code == ErrorCode.MISMATCH);
+        } else if (frame.kind() == FrameKind.WELCOME && ready == null) {
+            welcome(Welcome.parseFrom(frame.header()));
+        } else if (receiver != null) {
+            // The peer also sends a new WELCOME whenever the membership changes. This link
+            // ignores such frames.
+            if (frame.kind() == FrameKind.RESPONSE) {
+                receiver.received(frame);
+            }
+        } else if (!FrameBuffers.isKeepalive(frame)) {
+            failed("it answered with a " + frame.kind());
+        } else if (frame.id() > 0) {
+            roundTripUs = Math.max(0, ageNs() - frame.id()) / 1000;
         }
+    }
 
-        @Override
-        public void channelActive(ChannelHandlerContext ctx) {
-            if (tls == null) {
-                sendHello(ctx);
-            } else {
-                var peer = tls.connect(ctx.channel(), Endpoint.parse(address).host());
-                peer.addListener(done -> {
-                    if (peer.isSuccess()) {
-                        authenticated(ctx, peer.getNow());
-                    } else {
-                        handshakeFailed(ctx, peer.cause());
-                    }
-                });
-            }
-            ctx.channel()
-                    .eventLoop()
-                    .schedule(
-                            () -> {
-                                if (isMine(ctx) && ready == null) {
-                                    lose("no answer to the handshake");
-                                }
-                            },
-                            Handshake.TIMEOUT_MS,
-                            TimeUnit.MILLISECONDS);
+    private void welcome(Welcome welcome) {
+        if (target != null
+                && !(welcome.getNode().equals(target.node())
+                        && welcome.getDisk().equals(Uuids.bytes(target.disk())))) {
+            failed("an unexpected node or disk answers there: " + welcome.getNode());
+            return;
         }
-
-        private void authenticated(ChannelHandlerContext ctx, Credentials peer) {
-            try {
-                Certificates.checkNode(
-                        requireNonNull(peer.certificate()).x509(),
-                        target == null ? null : target.node(),
-                        Endpoint.parse(address).host());
-                sendHello(ctx);
-            } catch (TlsException e) {
-                peer.record("answer as " + name, ErrorCode.DENIED, e.getMessage());
-                handshakeFailed(ctx, e);
-            }
+        int level = welcome.getFeatureLevel();
+        if (target != null) {
+            links.events.met(target, new PeerCapabilities(level, welcome.getMaxStateBytes()));
         }
-
-        private void handshakeFailed(ChannelHandlerContext ctx, Throwable cause) {
-            if (!isMine(ctx)) {
-                return;
-            }
-            if (cause instanceof TlsException) {
-                lose(String.valueOf(cause.getMessage()));
-            } else if (!(cause instanceof NotSslRecordException)) {
-                lose("the TLS handshake was interrupted");
-            } else if (requireNonNull(tls).acceptsPlain()) {
-                connection = null;
-                ctx.close();
-                tryPlain = true;
-                dial();
-            } else {
-                lose("it does not use TLS; start it with --tls, or this node with --accept-plain");
-            }
+        FrameException outdated = links.local.outdated(welcome.getNode(), level);
+        if (outdated != null) {
+            failed(String.valueOf(outdated.getMessage()));
+            return;
         }
-
-        private void sendHello(ChannelHandlerContext ctx) {
-            helloSent = true;
-            ctx.writeAndFlush(
-                    Frame.of(FrameKind.HELLO, 0, hello().toByteArray(), Frame.EMPTY),
-                    ctx.voidPromise());
-        }
-
-        private boolean isMine(ChannelHandlerContext ctx) {
-            return ctx.channel() == connection;
-        }
-
-        @Override
-        protected void channelRead0(ChannelHandlerContext ctx, Frame frame)
-                throws InvalidProtocolBufferException {
-            // This node sends its HELLO only after it has authenticated the peer. Ignore any frame
-            // that arrives earlier.
-            if (!isMine(ctx) || !helloSent) {
-                return;
-            }
-            unanswered = 0;
-            if (frame.kind() == FrameKind.REFUSED) {
-                PeerLink.this.refused = true;
-                Refused refused = Refused.parseFrom(frame.header());
-                ErrorCode code = ErrorCode.of(refused.getCode());
-                mismatched = code == ErrorCode.MISMATCH;
-                if (code == ErrorCode.REMOVED) {
-                    dialer.events().removed(name);
-                }
-                lose("refused, " + (code == null ? refused.getCode() : code) + ": "
-                        + refused.getMessage());
-            } else if (frame.kind() == FrameKind.WELCOME && ready == null) {
-                welcome(ctx.channel(), Welcome.parseFrom(frame.header()));
-            } else if (receiver != null) {
-                // The peer also sends a new WELCOME whenever the membership changes. This link
-                // ignores such frames.
-                if (frame.kind() == FrameKind.RESPONSE) {
-                    receiver.received(frame);
-                }
-            } else if (!FrameBuffers.isKeepalive(frame)) {
-                lose("it answered with a " + frame.kind());
-            } else if (frame.id() > 0) {
-                roundTripUs = Math.max(0, ageNs() - frame.id()) / 1000;
-            }
-        }
-
-        private void welcome(Channel channel, Welcome welcome) {
-            if (target != null
-                    && !(welcome.getNode().equals(target.node())
-                            && welcome.getDisk().equals(Uuids.bytes(target.disk())))) {
-                lose("an unexpected node or disk answers there: " + welcome.getNode());
-                return;
-            }
-            int level = welcome.getFeatureLevel();
-            if (target != null) {
-                dialer.events()
-                        .met(target, new PeerCapabilities(level, welcome.getMaxStateBytes()));
-            }
-            FrameException outdated = dialer.local().outdated(welcome.getNode(), level);
-            if (outdated != null) {
-                lose(String.valueOf(outdated.getMessage()));
-                return;
-            }
-            disk = welcome.getDisk().size() == Uuids.BYTES ? Uuids.uuid(welcome.getDisk()) : null;
-            ready = channel;
-            reset = false;
-            problem = null;
-            peerLevel = level;
-            whenReady.run();
-            if (receiver == null) {
-                log.info("connected to {}", name);
-            } else {
-                receiver.connected(FrameLimits.request(welcome.getMaxRequestBytes()));
-            }
-        }
-
-        @Override
-        public void channelInactive(ChannelHandlerContext ctx) {
-            if (isMine(ctx)) {
-                ended("the connection was closed");
-            }
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            if (!isMine(ctx)) {
-                ctx.close();
-            } else if (cause instanceof IOException) {
-                ended(reason(cause));
-                ctx.close();
-            } else {
-                lose(reason(cause));
-            }
+        disk = welcome.getDisk().size() == Uuids.BYTES ? Uuids.uuid(welcome.getDisk()) : null;
+        ready = connection;
+        reset = false;
+        problem = null;
+        peerLevel = level;
+        whenReady.run();
+        if (receiver == null) {
+            log.info("connected to {}", name);
+        } else {
+            receiver.connected(FrameLimits.request(welcome.getMaxRequestBytes()));
         }
     }
 }

@@ -2,8 +2,6 @@ package io.raftd.transport;
 
 import static java.util.Objects.requireNonNull;
 
-import io.netty.channel.Channel;
-import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.PeerCapabilities;
@@ -11,6 +9,7 @@ import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Hello.Purpose;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.raft.model.Configuration;
@@ -19,6 +18,7 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +30,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Implements {@link Transport} with one outgoing {@link PeerLink} per cluster member. There are
  * also two kinds of temporary link: links for the bootstrap messages that form a cluster, and links
- * for replies to non-members. Use this class only on the event loop.
+ * for replies to non-members. This class does no I/O. Use it only on the event loop.
  */
 public final class PeerLinks implements PeerNetwork, AutoCloseable {
     /** Receives events from the links, on the event loop. */
@@ -65,7 +64,11 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     /** Two for each member of the largest joint configuration. */
     private static final int MAX_CONNECTIONS = 256;
 
-    private final Dialer dialer;
+    final Dialer dialer;
+    final HandshakeInfo local;
+    final long electionTimeoutMs;
+    final LinkEvents events;
+
     private BooleanSupplier claimed = () -> false;
     private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
     private final Map<String, TemporaryLink> bootstrapLinks = new HashMap<>();
@@ -82,45 +85,35 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     private final Map<ReplicaId, Move> moves = new HashMap<>();
 
     /** The address that each connected replica has announced in its handshake. */
-    private final Map<ReplicaId, Announcement> announced = new TreeMap<>();
+    private final Map<ReplicaId, InboundLink> announced = new TreeMap<>();
 
     /** The links over which a node without a cluster shows that it waits to be added. */
     private final List<PeerLink> joinLinks = new ArrayList<>();
 
-    private final Joiners joiners = new Joiners();
-    private final long progressInterval;
-    private final Future<?> ticking;
+    /** The connected nodes that have no cluster, in the order in which they came. */
+    private final Map<InboundLink, Joiner> joining = new LinkedHashMap<>();
+
     private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
     private List<String> joinAddresses = List.of();
     private boolean open;
-
-    /** What a replica has said over a channel: where it is, and where its configuration has it. */
-    record Announcement(String address, String stored, Channel channel) {}
+    private boolean closed;
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
 
-    /**
-     * Starts the keepalive timer. Call this on the event loop.
-     *
-     * @param fatal receives any exception that stops the keepalive timer
-     */
+    /** Starts the keepalive timer. Call this on the event loop. */
     public PeerLinks(
-            Sockets sockets,
-            HandshakeInfo local,
-            long electionTimeoutMs,
-            LinkEvents events,
-            Consumer<Throwable> fatal) {
-        dialer = new Dialer(sockets, local, electionTimeoutMs, events);
-        progressInterval = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 10;
-        long tick = dialer.tickMs();
-        ticking = sockets.loop()
-                .scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.MILLISECONDS)
-                .addListener(ended -> {
-                    if (!ended.isCancelled()) {
-                        fatal.accept(ended.cause());
-                    }
-                });
+            Dialer dialer, HandshakeInfo local, long electionTimeoutMs, LinkEvents events) {
+        this.dialer = dialer;
+        this.local = local;
+        this.electionTimeoutMs = electionTimeoutMs;
+        this.events = events;
+        dialer.schedule(this::keepTicking, tickMs());
+    }
+
+    /** Returns the time between two keepalives. */
+    long tickMs() {
+        return Math.max(250, Math.min(1000, electionTimeoutMs / 2));
     }
 
     /**
@@ -138,18 +131,17 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      */
     public void askToJoin(List<Endpoint> addresses) {
         joinAddresses = addresses.stream().map(Endpoint::toString).toList();
-        NodeStatus self = dialer.local().status().get();
+        NodeStatus self = local.status().get();
         for (Endpoint address : addresses) {
             if (self.cluster() == null && !address.toString().equals(self.address())) {
-                joinLinks.add(
-                        dialled(new PeerLink(dialer, Purpose.BIRTH, address.toString(), null)));
+                joinLinks.add(dialled(new PeerLink(this, Purpose.BIRTH, address.toString(), null)));
             }
         }
     }
 
     @Override
     public List<Joiner> waitingToJoin() {
-        return joiners.list();
+        return joining.values().stream().distinct().toList();
     }
 
     @Override
@@ -174,19 +166,6 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return joinAddresses;
     }
 
-    Joiners joiners() {
-        return joiners;
-    }
-
-    Dialer dialer() {
-        return dialer;
-    }
-
-    /** Enables fault injection. Call this before the first peer connection is made. */
-    public void inject(LinkFaults faults) {
-        dialer.inject(faults);
-    }
-
     /**
      * Sets the timer for tracing writes. A follower's acknowledgement can include measurements of
      * how long the follower took to store the entries. The timer supplies these measurements on a
@@ -205,12 +184,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      * frame.
      */
     long progressInterval() {
-        return progressInterval;
-    }
-
-    @Nullable
-    LinkFaults faults() {
-        return dialer.faults();
+        return TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 10;
     }
 
     @Override
@@ -303,7 +277,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     }
 
     private @Nullable Member elsewhere(ReplicaId replica) {
-        Announcement own = announced.get(replica);
+        InboundLink own = announced.get(replica);
         return own != null
                         && peers.containsKey(replica)
                         && Endpoint.areApart(own.address, configuredAddress(replica))
@@ -316,10 +290,9 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return move == null ? requireNonNull(peers.get(peer)).address() : move.from;
     }
 
-    private void announce(ReplicaId replica, Announcement next) {
+    private void announce(ReplicaId replica, InboundLink next) {
         Member before = elsewhere(replica);
         announced.put(replica, next);
-        next.channel.closeFuture().addListener(closed -> announced.remove(replica, next));
         Member after = elsewhere(replica);
         if (after != null && !after.equals(before)) {
             log.warn(
@@ -335,17 +308,17 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     /** Opens a link over which this node sends requests to a member. The caller must close it. */
     public ForwardingLink forwardTo(Member member, ForwardingLink.Receiver receiver) {
-        return dialled(new PeerLink(dialer, Purpose.CLIENT, address(member), member.replica())
+        return dialled(new PeerLink(this, Purpose.CLIENT, address(member), member.replica())
                 .answeringTo(receiver));
     }
 
     private PeerLink memberLink(ReplicaId member, String address) {
-        return new PeerLink(dialer, Purpose.PEER, address, member).whenReady(this::reportHealth);
+        return new PeerLink(this, Purpose.PEER, address, member).whenReady(this::reportHealth);
     }
 
     private void reportHealth() {
         Frame health = HealthCodec.encode(PeerHealth.of(
-                dialer.local().status().get().alarms().diskStalledMs() > 0,
+                local.status().get().alarms().diskStalledMs() > 0,
                 problems().keySet(),
                 connections()));
         peers.forEach((peer, link) -> {
@@ -360,14 +333,39 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return link;
     }
 
+    /** Admits another node's connection, or throws the refusal. Call {@link #ended} at its end. */
+    InboundLink accept(Hello hello) throws IOException {
+        InboundLink caller = new InboundLink(hello, this);
+        if (hello.getPurpose() == Purpose.PEER) {
+            events.met(
+                    caller.from,
+                    new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes()));
+            connectBack(caller.from, caller);
+        } else if (hello.getJoining() && joining.size() < MAX_TEMPORARY) {
+            joining.put(
+                    caller,
+                    Joiner.newBuilder()
+                            .setNode(hello.getNode())
+                            .setDisk(hello.getDisk())
+                            .setAddress(hello.getAddress())
+                            .setFeatureLevel(hello.getFeatureLevel())
+                            .setMaxStateBytes(hello.getMaxStateBytes())
+                            .build());
+        }
+        return caller;
+    }
+
+    void ended(InboundLink caller) {
+        announced.remove(caller.from, caller);
+        joining.remove(caller);
+    }
+
     /**
-     * Handles an incoming connection from a replica of this cluster by connecting back. Even an
-     * unknown replica gets a link, because it may be a member in a configuration that this node has
-     * not received yet.
+     * Even an unknown replica gets a link, because it may be a member in a configuration that this
+     * node has not received yet.
      */
-    void met(ReplicaId replica, Announcement announcement, PeerCapabilities capabilities) {
-        dialer.events().met(replica, capabilities);
-        announce(replica, announcement);
+    private void connectBack(ReplicaId replica, InboundLink caller) {
+        announce(replica, caller);
         PeerLink peer = peers.get(replica);
         TemporaryLink callBack = callBacks.get(replica);
         if (peer != null) {
@@ -375,7 +373,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         } else if (callBack != null) {
             callBack.link().peerConnected();
         } else {
-            callBack(replica, announcement.address);
+            callBack(replica, caller.address);
         }
     }
 
@@ -384,7 +382,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      * addresses may have moved, or may advertise a wrong one.
      */
     private List<String> otherAddresses(ReplicaId replica) {
-        Announcement own = announced.get(replica);
+        InboundLink own = announced.get(replica);
         PeerLink member = peers.get(replica);
         return own == null || member != null && member.isReady()
                 ? List.of()
@@ -412,7 +410,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      * behind may list its leader at an old one, and could otherwise never catch up. Votes and
      * entries must not, or two copies of one data directory could both count.
      */
-    public static boolean followsTheSender(Message message) {
+    private static boolean followsTheSender(Message message) {
         return message instanceof Message.AppendReply
                 || message instanceof Message.AppendRejected
                 || message instanceof Message.InstallReply
@@ -457,7 +455,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 return;
             }
             bootstrap =
-                    new TemporaryLink(dialled(new PeerLink(dialer, Purpose.BIRTH, address, null)));
+                    new TemporaryLink(dialled(new PeerLink(this, Purpose.BIRTH, address, null)));
             bootstrapLinks.put(address, bootstrap);
         }
         PeerLink link = bootstrap.use();
@@ -496,7 +494,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         callBacks.forEach((caller, callBack) -> {
             if (callBack.link().hasFailed()
                     && announced.containsKey(caller)
-                    && dialer.local().status().get().leader() == null) {
+                    && local.status().get().leader() == null) {
                 needed.putIfAbsent(caller, callBack.link());
             }
         });
@@ -528,6 +526,13 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         return times;
     }
 
+    private void keepTicking() {
+        if (!closed) {
+            tick();
+            dialer.schedule(this::keepTicking, tickMs());
+        }
+    }
+
     void tick() {
         peers.values().forEach(PeerLink::tick);
         reportHealth();
@@ -536,7 +541,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         callBacks.forEach((caller, callBack) -> callBack.fallBackTo(
                 otherAddresses(caller), address -> dialled(memberLink(caller, address))));
         for (PeerLink link : List.copyOf(joinLinks)) {
-            if (link.wasRefused() || dialer.local().cluster() != null) {
+            if (link.wasRefused() || local.cluster() != null) {
                 link.close();
                 joinLinks.remove(link);
             } else {
@@ -547,7 +552,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     @Override
     public void close() {
-        ticking.cancel(false);
+        closed = true;
         joinLinks.forEach(PeerLink::close);
         peers.values().forEach(PeerLink::close);
         bootstrapLinks.values().forEach(TemporaryLink::close);

@@ -18,9 +18,7 @@ public interface PeerNetwork extends Transport {
     List<Member> elsewhere();
 
     /** Returns for how long the link to a peer has been broken, or 0 if that is unknown. */
-    default long downMs(ReplicaId peer) {
-        return 0;
-    }
+    long downMs(ReplicaId peer);
 
     /** Returns the disk ids of the nodes that have answered this one's search for a cluster. */
     List<UUID> seedDisks();

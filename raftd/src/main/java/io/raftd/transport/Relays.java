@@ -82,12 +82,10 @@ final class Relays {
         public void handlerAdded(ChannelHandlerContext ctx) {
             // Start in a task of its own, after the handshake has left the pipeline.
             ctx.executor()
-                    .execute(() -> listener.links
-                            .dialer()
-                            .resolve(
-                                    listener.links.address(target),
-                                    found -> connect(ctx, found),
-                                    cause -> refuse(ctx, cause)));
+                    .execute(() -> listener.dialer.resolve(
+                            listener.links.address(target),
+                            found -> connect(ctx, found),
+                            cause -> refuse(ctx, cause)));
         }
 
         @Override
@@ -99,17 +97,17 @@ final class Relays {
             if (isOver(ctx)) {
                 return;
             }
-            Dialer dialer = listener.links.dialer();
+            SocketDialer dialer = listener.dialer;
             ChannelFuture connecting = dialer.bootstrap()
                     .option(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS)
                     .option(ChannelOption.SO_KEEPALIVE, true)
                     .handler(new Pipe(ctx.channel(), slot::targetSent))
                     .connect(address);
-            Channel far = dialer.own(connecting.channel());
+            Channel far = dialer.sockets().own(connecting.channel());
             ctx.channel().closeFuture().addListener(closed -> finish(far));
             connecting.addListener(done -> {
                 if (!done.isSuccess()) {
-                    refuse(ctx, PeerLink.reason(done.cause()));
+                    refuse(ctx, OutboundPeer.reason(done.cause()));
                 } else if (!isOver(ctx)) {
                     join(ctx, far);
                 }

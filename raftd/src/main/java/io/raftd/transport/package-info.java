@@ -7,11 +7,14 @@
  *   accepted:  FrameDecoder | FrameEncoder | Handshake -> the server's handler  (client)
  *                                                      -> InboundPeer -> Inbox  (peer, bootstrap)
  *                                                      -> RejectHandler         (refused, closed)
- *   outgoing:  FrameDecoder | FrameEncoder | PeerLink  <- PeerLinks <- the node
+ *   outgoing:  FrameDecoder | FrameEncoder | OutboundPeer <- PeerLink <- PeerLinks <- the node
  * </pre>
  *
  * If fault injection is enabled, {@link io.raftd.transport.LinkFaults} adds a handler before
- * InboundPeer and PeerLink. Client connections are not affected.
+ * InboundPeer and OutboundPeer. Client connections are not affected.
+ *
+ * <p>PeerLinks, PeerLink and InboundLink hold the rules. They reach the machine only through a
+ * Dialer, so the simulator runs them too.
  *
  * <p>An accepted connection starts with a ProtocolDetector, which removes itself once the other
  * side is authenticated. With TLS, Netty's SslHandler comes first in both pipelines.

@@ -1,6 +1,7 @@
 package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.assembly.NodeAssembly;
 import io.raftd.assembly.NodeHost;
@@ -25,6 +26,7 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StorageFailure;
+import io.raftd.protocol.Endpoint;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event;
@@ -42,6 +44,7 @@ import io.raftd.server.RequestLimits;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
+import io.raftd.transport.HandshakeInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,6 +76,10 @@ final class Incarnation implements NodeHost {
     private final List<SimDisk> background = new ArrayList<>();
 
     private final SimWire wire;
+
+    /** Takes the place of the wire in runs with an operator. */
+    private final @Nullable SimSockets sockets;
+
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
     private final NodeAssembly assembly;
@@ -115,13 +122,22 @@ final class Incarnation implements NodeHost {
         check(stored);
 
         disk = new SimDisk(world.events(), random.fork("disk"), machine.files(), machine::died);
-        wire = new SimWire(
-                world, machine, world.isOperated() ? new SimLinks(world, machine, this) : null);
+        wire = new SimWire(world, machine);
         NodeSetup setup = setup();
+        HandshakeInfo handshake = new HandshakeInfo(
+                this::currentStatus,
+                setup.version(),
+                setup.requests().maxBytes(),
+                machine.capabilities(),
+                null,
+                () -> 0);
+        sockets = world.isOperated()
+                ? new SimSockets(world, machine, this, handshake, random.fork("sockets"))
+                : null;
         assembly = new NodeAssembly(stored, setup, resources(), this);
         node = assembly.node();
         bounds = new ServiceBounds(machine.id(), assembly.services());
-        server = world.isOperated() ? new SimServer(world, this, assembly, setup) : null;
+        server = world.isOperated() ? new SimServer(world, this, assembly, handshake) : null;
         latency(machine.diskLatency());
     }
 
@@ -183,7 +199,7 @@ final class Incarnation implements NodeHost {
                         thread("events"),
                         thread("archive"),
                         thread("background")),
-                wire,
+                sockets == null ? wire : sockets.links(),
                 machine.journal(),
                 fsyncs,
                 new Passwords(new LoginQueue(List.of(Runnable::run), this::schedule)),
@@ -202,6 +218,13 @@ final class Incarnation implements NodeHost {
 
     void start() {
         background.forEach(SimDisk::resume);
+        if (sockets != null) {
+            sockets.links().open();
+            sockets.links()
+                    .askToJoin(machine.commandLine().join().stream()
+                            .map(Endpoint::parse)
+                            .toList());
+        }
         assembly.start();
     }
 
@@ -472,6 +495,14 @@ final class Incarnation implements NodeHost {
 
     boolean isStopping() {
         return stopping;
+    }
+
+    private NodeStatus currentStatus() {
+        return node.status();
+    }
+
+    SimSockets sockets() {
+        return requireNonNull(sockets);
     }
 
     SimWire wire() {

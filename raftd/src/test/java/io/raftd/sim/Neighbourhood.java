@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The simulated clusters that share a clock and a network. It checks that they stay apart. */
 final class Neighbourhood {
-    /** The time that a message takes from one cluster to another, in ns. */
-    static final long DELAY = SimPlan.MILLISECOND;
-
     final EventQueue events = new EventQueue();
     final EventTrace timeline;
     private final List<Simulator> clusters = new ArrayList<>();

@@ -32,6 +32,11 @@ public final class SimCommandLine {
         join = addresses;
     }
 
+    /** Returns {@code --join}, which a node has unless it has {@code --bootstrap}. */
+    List<String> join() {
+        return bootstrap().isEmpty() ? seeds() : List.of();
+    }
+
     List<String> seeds() {
         return join == null ? world.founders().seeds() : join;
     }

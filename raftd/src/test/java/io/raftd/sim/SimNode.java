@@ -215,7 +215,7 @@ public final class SimNode {
 
     /** Returns the members that the process tries in vain to reach, and where it tries. */
     public Set<Member> unreached() {
-        return process == null ? Set.of() : process.wire().problems().keySet();
+        return process == null ? Set.of() : process.sockets().links().problems().keySet();
     }
 
     public boolean isUp() {
@@ -420,7 +420,10 @@ public final class SimNode {
      * connections close.
      */
     public void kill() {
-        if (process != null) {
+        if (process != null && world.isOperated()) {
+            process.sockets().closeAll();
+            die();
+        } else if (process != null) {
             ReplicaId gone = process.recovered().self();
             die();
             for (SimNode other : world.nodes()) {

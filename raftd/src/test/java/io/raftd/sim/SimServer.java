@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.netty.util.concurrent.Ticker;
 import io.raftd.assembly.NodeAssembly;
-import io.raftd.assembly.NodeSetup;
 import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pool;
@@ -33,19 +32,14 @@ public final class SimServer {
     private final RequestDispatcher requests;
     private final Node node;
 
-    SimServer(Simulator world, Incarnation process, NodeAssembly assembly, NodeSetup setup) {
+    SimServer(
+            Simulator world, Incarnation process, NodeAssembly assembly, HandshakeInfo handshake) {
         this.world = world;
         this.process = process;
         node = assembly.node();
         pools = assembly.pools();
         requests = assembly.requests();
-        handshake = new HandshakeInfo(
-                node::status,
-                setup.version(),
-                setup.requests().maxBytes(),
-                setup.options().capabilities(),
-                null,
-                () -> 0);
+        this.handshake = handshake;
     }
 
     public boolean isClosed() {

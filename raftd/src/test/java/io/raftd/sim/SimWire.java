@@ -2,7 +2,6 @@ package io.raftd.sim;
 
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
-import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
@@ -17,12 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of one simulated process. It encodes messages to known peers, and passes the
- * messages to the simulated network after each turn of the event loop.
+ * The transport of one process in runs without an operator, in which nodes find each other by their
+ * ids, and messages may come twice or out of order. It encodes messages to known peers, and passes
+ * the messages to the simulated network after each turn of the event loop.
  *
  * <p>A receiver's committed configuration may list the sender as removed from the cluster. The
  * receiver then notifies the sender of the removal, as the real handshake does.
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class SimWire implements PeerNetwork {
     private final Simulator world;
     private final SimNode from;
-    private final List<String> seeds;
     private final List<Runnable> unflushed = new ArrayList<>();
     /**
      * The replicas that have sent a message here. The real transport would know their addresses.
@@ -45,18 +43,9 @@ final class SimWire implements PeerNetwork {
 
     private Set<ReplicaId> peers = Set.of();
 
-    /** Null in runs without an operator, in which nodes find each other by their ids. */
-    private final @Nullable SimLinks links;
-
-    SimWire(Simulator world, SimNode from, @Nullable SimLinks links) {
-        this.links = links;
+    SimWire(Simulator world, SimNode from) {
         this.world = world;
         this.from = from;
-        seeds = from.commandLine().seeds();
-    }
-
-    SimLinks links() {
-        return Objects.requireNonNull(links);
     }
 
     void met(ReplicaId replica) {
@@ -91,14 +80,11 @@ final class SimWire implements PeerNetwork {
      * time of connecting.
      */
     private boolean isOpen(SimNode to, int process) {
-        return links == null && !world.plan().hasHandshakes() || to.starts() == process;
+        return !world.plan().hasHandshakes() || to.starts() == process;
     }
 
     @Override
     public void connect(List<Member> members) {
-        if (links != null) {
-            links.connect(members);
-        }
         Set<ReplicaId> before = peers;
         peers = new HashSet<>();
         for (Member m : members) {
@@ -118,7 +104,7 @@ final class SimWire implements PeerNetwork {
         }
         world.invariants().sent(message);
         SimNode to = world.node(message.to().node());
-        if (links == null ? !isConnected(to) : !links.carries(message)) {
+        if (!isConnected(to)) {
             return;
         }
         int process = to.starts();
@@ -149,7 +135,7 @@ final class SimWire implements PeerNetwork {
             return;
         }
         Message received = packet.open();
-        trace(to, received, packet.checksum());
+        world.timeline().add(to.id(), received, packet.checksum());
         to.receive(received);
     }
 
@@ -162,52 +148,45 @@ final class SimWire implements PeerNetwork {
         Packet<BootstrapMessage> packet = Packet.of(message);
         Runnable arrive = () -> {
             BootstrapMessage received = packet.open();
-            trace(to, received, packet.checksum());
+            world.timeline().add(to.id(), received, packet.checksum());
             to.offer(new Input.ReceivedBootstrap(received));
         };
-        if (world.nodes().contains(to)) {
-            unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), arrive));
-        } else {
-            unflushed.add(() -> world.events().after(Neighbourhood.DELAY, arrive));
-        }
+        unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), arrive));
     }
 
     @Override
     public List<Member> connections() {
-        return links().connections();
+        throw new UnsupportedOperationException("no node has the autopilot");
     }
 
     @Override
     public @Nullable String moved(ReplicaId replica, String address) {
-        return links().moved(replica, address);
+        throw new UnsupportedOperationException("no node moves");
     }
 
     @Override
     public Map<Member, String> problems() {
-        return links == null ? Map.of() : links.problems();
+        return Map.of();
     }
 
     @Override
     public List<Member> elsewhere() {
-        return links == null ? List.of() : links.elsewhere();
+        return List.of();
     }
 
     @Override
     public List<UUID> seedDisks() {
-        return seeds.stream()
-                .filter(address -> !address.equals(from.address()))
-                .flatMap(address -> Stream.ofNullable(world.nodeAt(address)))
-                .filter(seed -> !world.nodes().contains(seed)
-                        || !world.network().isCut(from.endpoint(), seed.endpoint()))
-                .flatMap(seed -> Stream.ofNullable(seed.status()))
-                .map(status -> status.self().disk())
-                .distinct()
-                .toList();
+        return List.of();
     }
 
     @Override
     public List<String> joinAddresses() {
-        return seeds;
+        return List.of();
+    }
+
+    @Override
+    public long downMs(ReplicaId peer) {
+        return 0;
     }
 
     /** The simulator does not time its links. */
@@ -216,36 +195,14 @@ final class SimWire implements PeerNetwork {
         return Map.of();
     }
 
-    /** An empty node was started with all other nodes in {@code --join}. */
     @Override
     public List<Joiner> waitingToJoin() {
-        return world.nodes().stream()
-                .filter(node -> node != from
-                        && node.status() != null
-                        && node.status().cluster() == null
-                        && !node.damage().isDamaged()
-                        && !node.isPaused()
-                        && !world.network().isCut(node.endpoint(), from.endpoint()))
-                .map(node -> Joiner.newBuilder()
-                        .setNode(node.id())
-                        .setDisk(Uuids.bytes(node.status().self().disk()))
-                        .setAddress(node.address())
-                        .setFeatureLevel(node.release())
-                        .setMaxStateBytes(node.budget().maxBytes())
-                        .build())
-                .toList();
+        return List.of();
     }
 
     @Override
     public void flush() {
         unflushed.forEach(Runnable::run);
         unflushed.clear();
-    }
-
-    /** In a run with an operator, the messages would drown the commands. */
-    private void trace(SimNode to, Object message, long checksum) {
-        if (links == null) {
-            world.timeline().add(to.id(), message, checksum);
-        }
     }
 }

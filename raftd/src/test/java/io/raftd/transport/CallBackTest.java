@@ -126,7 +126,7 @@ class CallBackTest {
         }
         int made = attempts.get();
         long ms = (System.nanoTime() - begin) / 1_000_000;
-        assertThat(made).isLessThanOrEqualTo((int) (ms / Dialer.FIRST_DELAY_MS) + 3);
+        assertThat(made).isLessThanOrEqualTo((int) (ms / PeerLink.FIRST_DELAY_MS) + 3);
     }
 
     @Test
@@ -136,7 +136,7 @@ class CallBackTest {
             connectAsPeer();
         }
         port.accept();
-        port.setSoTimeout(3 * (int) Dialer.FIRST_DELAY_MS);
+        port.setSoTimeout(3 * (int) PeerLink.FIRST_DELAY_MS);
         assertThat(acceptsAnotherConnection()).isFalse();
     }
 

@@ -43,6 +43,10 @@ public final class Packet<M> {
                 frame, () -> BootstrapCodec.decode(frame, message.from(), message.address()));
     }
 
+    public Frame frame() {
+        return frame;
+    }
+
     /** Decodes the message. */
     public M open() {
         return opened.get();

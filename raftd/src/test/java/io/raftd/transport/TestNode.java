@@ -132,15 +132,11 @@ final class TestNode implements AutoCloseable {
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
         HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, own, tls, () -> 0);
-        links = onLoop(
-                () -> new PeerLinks(sockets, local, electionTimeoutMs, events(), failures::add));
-        onLoop(() -> {
-            links.inject(faults);
-            return true;
-        });
+        SocketDialer dialer =
+                new SocketDialer(sockets, InetAddress::getByName, tls, faults, failures::add);
+        links = onLoop(() -> new PeerLinks(dialer, local, electionTimeoutMs, events()));
         listener = new Listener(
-                sockets,
-                local,
+                dialer,
                 links,
                 this::take,
                 new Listener.Admission(

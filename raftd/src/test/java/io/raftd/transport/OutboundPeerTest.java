@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.ConnectException;
 import org.junit.jupiter.api.Test;
 
-/** Tests that {@link PeerLink} recognizes a refused connection from the exception's message. */
-class PeerLinkTest {
+/** Tests that {@link OutboundPeer} recognizes a refused connection from the exception's message. */
+class OutboundPeerTest {
     @Test
     void recognizesRefusedConnectionByErrnoOrText() {
-        assertThat(PeerLink.isRefused(new ConnectException(
+        assertThat(OutboundPeer.isRefused(new ConnectException(
                         "finishConnect(..) failed with error(-111): Verbindungsaufbau abgelehnt")))
                 .isTrue();
-        assertThat(PeerLink.isRefused(new ConnectException("Connection refused: /127.0.0.1:7001")))
+        assertThat(OutboundPeer.isRefused(
+                        new ConnectException("Connection refused: /127.0.0.1:7001")))
                 .isTrue();
-        assertThat(PeerLink.isRefused(new ConnectException(
+        assertThat(OutboundPeer.isRefused(new ConnectException(
                         "finishConnect(..) failed with error(-110): Connection timed out")))
                 .isFalse();
     }
