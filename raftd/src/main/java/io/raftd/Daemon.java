@@ -134,8 +134,8 @@ final class Daemon {
         long timeoutMs = config.timing().electionTimeout().toMillis();
         LinkFaults faults =
                 instruments.faults() == null ? null : instruments.faults().links();
-        SocketDialer dialer =
-                new SocketDialer(sockets, InetAddress::getByName, access.tls(), faults, this.fatal);
+        SocketDialer dialer = new SocketDialer(
+                sockets, InetAddress::getAllByName, access.tls(), faults, this.fatal);
         links = new PeerLinks(dialer, local, timeoutMs, host);
 
         assembly = new NodeAssembly(stored, setup, resources(stored, instruments, fatal), host);

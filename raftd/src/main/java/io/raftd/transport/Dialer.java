@@ -1,6 +1,7 @@
 package io.raftd.transport;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public interface Dialer {
     Connection connection(PeerLink link);
 
     /** Resolves the address without caching the result. */
-    void resolve(String address, Consumer<InetSocketAddress> found, Consumer<String> failed);
+    void resolve(String address, Consumer<List<InetSocketAddress>> found, Consumer<String> failed);
 
     /** Returns the injected link faults, or null if fault injection is disabled. */
     @Nullable

@@ -1,6 +1,7 @@
 package io.raftd.transport;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Resolves host names for the event loop. Each name has a thread of its own while it is looked up,
@@ -20,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class NameLookups {
     /** Looks up a name, and may block. */
     public interface Resolver {
-        InetAddress resolve(String host) throws UnknownHostException;
+        InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
     private final Executor threads =
             Executors.newCachedThreadPool(new DefaultThreadFactory("raftd-names", true));
-    private final Map<String, List<Consumer<@Nullable InetAddress>>> waiting = new HashMap<>();
+    private final Map<String, List<Consumer<List<InetAddress>>>> waiting = new HashMap<>();
     private final Executor loop;
     private final Resolver resolver;
 
@@ -34,26 +35,30 @@ public final class NameLookups {
         this.resolver = resolver;
     }
 
-    /** Calls {@code done} on the event loop, with the address or with null for an unknown host. */
-    void resolve(String host, Consumer<@Nullable InetAddress> done) {
+    /** Calls {@code done} on the event loop, with no address for an unknown host. */
+    void resolve(String host, Consumer<List<InetAddress>> done) {
         var callers = waiting.computeIfAbsent(host, unused -> new ArrayList<>());
         callers.add(done);
         if (callers.size() == 1) {
             threads.execute(() -> {
-                InetAddress address = lookUp(host);
+                List<InetAddress> addresses = lookUp(host);
                 loop.execute(() -> {
                     waiting.remove(host);
-                    callers.forEach(caller -> caller.accept(address));
+                    callers.forEach(caller -> caller.accept(addresses));
                 });
             });
         }
     }
 
-    private @Nullable InetAddress lookUp(String host) {
+    private List<InetAddress> lookUp(String host) {
         try {
-            return resolver.resolve(host);
+            InetAddress[] all = resolver.resolve(host);
+            // Those of the other IP version lead to the same machines, or only to a timeout.
+            return Stream.of(all)
+                    .filter(each -> each.getClass() == all[0].getClass())
+                    .toList();
         } catch (UnknownHostException e) {
-            return null;
+            return List.of();
         }
     }
 }

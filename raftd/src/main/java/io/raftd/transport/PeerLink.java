@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.Dialer.Connection;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,7 @@ public final class PeerLink implements ForwardingLink {
     private final String address;
     private final Hello.Purpose purpose;
     private final @Nullable ReplicaId target;
+    private final AddressRotation addresses = new AddressRotation();
 
     private @Nullable Connection ready;
     private @Nullable Connection connection;
@@ -66,7 +68,7 @@ public final class PeerLink implements ForwardingLink {
 
     private boolean closed;
     private boolean dirty;
-    private boolean refused;
+    private boolean denied;
     private @Nullable Long lostAt;
     private @Nullable UUID disk;
     private final long createdAt;
@@ -174,9 +176,9 @@ public final class PeerLink implements ForwardingLink {
         return ready != null || lostAt == null ? 0 : (dialer.nanoTime() - lostAt) / 1_000_000;
     }
 
-    /** Returns whether the other node has ever refused this link. */
-    boolean wasRefused() {
-        return refused;
+    /** Returns whether the other node has ever refused this node's credentials. */
+    boolean wasDenied() {
+        return denied;
     }
 
     /** Returns why the link does not work, or null if it does. */
@@ -252,10 +254,10 @@ public final class PeerLink implements ForwardingLink {
         }
     }
 
-    private void connect(InetSocketAddress to) {
+    private void connect(List<InetSocketAddress> found) {
         if (!closed) {
             connection = dialer.connection(this);
-            connection.open(to);
+            connection.open(addresses.choose(found));
         }
     }
 
@@ -309,13 +311,14 @@ public final class PeerLink implements ForwardingLink {
     }
 
     /** Marks the link as down. Logs the reason unless it equals the previous reason. */
-    private void disconnected(String why, boolean mayStartLater) {
+    private void disconnected(String cause, boolean mayStartLater) {
+        String why = ready == null && connection != null ? addresses.failed(cause) : cause;
         roundTripUs = null;
         lostAt = ready == null ? lostAt : (Long) dialer.nanoTime();
         hangUp();
         boolean early =
                 lostAt == null && mayStartLater && dialer.nanoTime() - createdAt < START_NANOS;
-        if (!closed && (!why.equals(problem) || early != wasEarly)) {
+        if (!closed && (!why.equals(problem) || wasEarly && !early)) {
             log.atLevel(early ? Level.INFO : Level.WARN).log("no connection to {}: {}", name, why);
             wasEarly = early;
             problem = why;
@@ -392,9 +395,9 @@ public final class PeerLink implements ForwardingLink {
     void received(Frame frame) throws InvalidProtocolBufferException {
         unanswered = 0;
         if (frame.kind() == FrameKind.REFUSED) {
-            this.refused = true;
             Refused refused = Refused.parseFrom(frame.header());
             ErrorCode code = ErrorCode.of(refused.getCode());
+            denied |= code == ErrorCode.DENIED;
             if (code == ErrorCode.REMOVED) {
                 links.events.removed(name);
             }
@@ -434,6 +437,11 @@ public final class PeerLink implements ForwardingLink {
             return;
         }
         disk = welcome.getDisk().size() == Uuids.BYTES ? Uuids.uuid(welcome.getDisk()) : null;
+        if (target == null && links.isDeadEnd(address, welcome)) {
+            failed(welcome.getNode() + " belongs to no cluster yet", true);
+            return;
+        }
+        addresses.worked();
         ready = connection;
         reset = false;
         problem = null;

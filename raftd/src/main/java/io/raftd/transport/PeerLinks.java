@@ -12,6 +12,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Hello.Purpose;
 import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
@@ -127,7 +128,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     /**
      * Stays connected to these nodes until this node has a cluster, so that they list it among
-     * their {@link #joiners}. A node that refuses is not asked again, to spare its audit trail.
+     * those {@link #waitingToJoin}. A node that denies it access is not asked again, to spare its
+     * audit trail.
      */
     public void askToJoin(List<Endpoint> addresses) {
         joinAddresses = addresses.stream().map(Endpoint::toString).toList();
@@ -137,6 +139,17 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 joinLinks.add(dialled(new PeerLink(this, Purpose.BIRTH, address.toString(), null)));
             }
         }
+    }
+
+    /**
+     * Returns whether the search for a cluster has led to an empty node, by an address that is not
+     * that node's own. Behind a shared name or a load balancer, the next attempt may find a member.
+     */
+    boolean isDeadEnd(String address, Welcome answer) {
+        return joinAddresses.contains(address)
+                && answer.getCluster().isEmpty()
+                && !answer.getAddress().equals(address)
+                && local.status().get().leader() == null;
     }
 
     @Override
@@ -541,7 +554,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         callBacks.forEach((caller, callBack) -> callBack.fallBackTo(
                 otherAddresses(caller), address -> dialled(memberLink(caller, address))));
         for (PeerLink link : List.copyOf(joinLinks)) {
-            if (link.wasRefused() || local.cluster() != null) {
+            if (link.wasDenied() || local.cluster() != null) {
                 link.close();
                 joinLinks.remove(link);
             } else {

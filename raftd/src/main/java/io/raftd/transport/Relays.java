@@ -84,7 +84,7 @@ final class Relays {
             ctx.executor()
                     .execute(() -> listener.dialer.resolve(
                             listener.links.address(target),
-                            found -> connect(ctx, found),
+                            found -> connect(ctx, found.get(0)),
                             cause -> refuse(ctx, cause)));
         }
 

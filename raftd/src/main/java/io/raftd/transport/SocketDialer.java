@@ -8,6 +8,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.security.NodeTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -67,7 +68,7 @@ public final class SocketDialer implements Dialer {
 
     @Override
     public void resolve(
-            String address, Consumer<InetSocketAddress> found, Consumer<String> failed) {
+            String address, Consumer<List<InetSocketAddress>> found, Consumer<String> failed) {
         Endpoint endpoint;
         try {
             endpoint = Endpoint.parse(address);
@@ -77,14 +78,16 @@ public final class SocketDialer implements Dialer {
         }
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(endpoint.host());
         if (literal != null) {
-            found.accept(new InetSocketAddress(literal, endpoint.port()));
+            found.accept(List.of(new InetSocketAddress(literal, endpoint.port())));
             return;
         }
-        names.resolve(endpoint.host(), host -> {
-            if (host == null) {
+        names.resolve(endpoint.host(), hosts -> {
+            if (hosts.isEmpty()) {
                 failed.accept("unknown host " + endpoint.host());
             } else {
-                found.accept(new InetSocketAddress(host, endpoint.port()));
+                found.accept(hosts.stream()
+                        .map(host -> new InetSocketAddress(host, endpoint.port()))
+                        .toList());
             }
         });
     }

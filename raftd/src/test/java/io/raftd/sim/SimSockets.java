@@ -80,9 +80,9 @@ final class SimSockets implements Dialer, PeerLinks.LinkEvents {
 
     @Override
     public void resolve(
-            String address, Consumer<InetSocketAddress> found, Consumer<String> failed) {
+            String address, Consumer<List<InetSocketAddress>> found, Consumer<String> failed) {
         Endpoint endpoint = Endpoint.parse(address);
-        found.accept(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
+        found.accept(List.of(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port())));
     }
 
     @Override

@@ -25,12 +25,16 @@ class NameLookupsTest {
             nameServer.join();
             throw new UnknownHostException(host);
         }
-        return InetAddress.getLoopbackAddress();
+        return new InetAddress[] {
+            InetAddress.getByName("127.0.0.1"),
+            InetAddress.getByName("::1"),
+            InetAddress.getByName("127.0.0.2")
+        };
     });
 
     private void resolve(String host) {
         names.resolve(
-                host, address -> answers.add(host + (address == null ? " unknown" : " found")));
+                host, address -> answers.add(host + (address.isEmpty() ? " unknown" : " found")));
     }
 
     private void turn() throws InterruptedException {
@@ -47,6 +51,13 @@ class NameLookupsTest {
         turn();
         assertThat(answers).containsExactly("fast found", "slow unknown", "slow unknown");
         assertThat(asked).containsExactlyInAnyOrder("slow", "fast");
+    }
+
+    @Test
+    void findsAllAddressesOfThePreferredIpVersion() throws InterruptedException {
+        names.resolve("fast", all -> all.forEach(each -> answers.add(each.getHostAddress())));
+        turn();
+        assertThat(answers).containsExactly("127.0.0.1", "127.0.0.2");
     }
 
     @Test

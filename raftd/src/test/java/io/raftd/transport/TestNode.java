@@ -62,6 +62,8 @@ final class TestNode implements AutoCloseable {
     final List<ReplicaId> gone = new CopyOnWriteArrayList<>();
     final List<Input.Met> met = new CopyOnWriteArrayList<>();
 
+    volatile NameLookups.Resolver names = InetAddress::getAllByName;
+
     /** What a peer has last reported. */
     volatile @Nullable PeerHealth health;
 
@@ -133,7 +135,7 @@ final class TestNode implements AutoCloseable {
         announced = "127.0.0.1:" + port;
         HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, own, tls, () -> 0);
         SocketDialer dialer =
-                new SocketDialer(sockets, InetAddress::getByName, tls, faults, failures::add);
+                new SocketDialer(sockets, host -> names.resolve(host), tls, faults, failures::add);
         links = onLoop(() -> new PeerLinks(dialer, local, electionTimeoutMs, events()));
         listener = new Listener(
                 dialer,
