@@ -129,6 +129,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 words);
         boolean mayUncover =
                 words.contains("update") && truth.world().leader() == null && hidesACutLink();
+        truth.judges("advice is accepted", !mayUncover);
         Workstation.Result result = raftctl.run(
                 words.contains("wait") && !words.contains("--timeout")
                         ? Stream.concat(words.stream(), Stream.of("--timeout", "15s"))

@@ -35,9 +35,15 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         List<JsonObject> causes = doctor.objects("causes").stream()
                 .filter(cause -> !text(cause, "severity").equals("NOTE"))
                 .toList();
-        if (doctor.json().has("error")
-                || names(causes, List.of("NOT_FORMED"))
-                || truth.troubles().hasAutopilotActedSince(doctor.startedAt())) {
+        boolean judged = truth.judges(
+                "no cause is hidden",
+                !doctor.json().has("error")
+                        && !names(causes, List.of("NOT_FORMED"))
+                        && !truth.troubles().hasAutopilotActedSince(doctor.startedAt()));
+        if (only != null) {
+            truth.judges("one cause", judged && !causes.isEmpty());
+        }
+        if (!judged) {
             return;
         }
         Violation.unless(

@@ -106,11 +106,14 @@ final class CommandCheck {
                         || !truth.troubles().wereSteadyAt(startedAt),
                 "A command hangs: %s",
                 result);
-        if (!truth.troubles().wereSteadyAt(startedAt)
-                || result.exit() == Workstation.Result.KILLED) {
+        if (result.exit() == Workstation.Result.KILLED
+                || !truth.judges("exit code", truth.troubles().wereSteadyAt(startedAt))) {
             return result;
         }
-        Violation.unless(result.exit() == 0 || !safe, "A safe command fails: %s", result);
+        Violation.unless(
+                !truth.judges("command succeeds", safe) || result.exit() == 0,
+                "A safe command fails: %s",
+                result);
         Violation.unless(
                 result.exit() != 0 || order.holds().getAsBoolean(), "Exit 0 is false: %s", result);
         // A log that fills meanwhile is a further failure, which a refused change has not caused.
@@ -151,9 +154,10 @@ final class CommandCheck {
     private void checkCommits(Object approved) {
         // A leader that has just left may still be asked to commit.
         world.events().run(world.events().now() + SECOND / 2);
+        boolean commits = writer.commitsWithin(truth.commitBound());
         Violation.unless(
-                writer.commitsWithin(truth.commitBound())
-                        || !truth.troubles().wereSteadyAt(startedAt),
+                !truth.judges("approved is safe", truth.troubles().wereSteadyAt(startedAt))
+                        || commits,
                 "Approved is not safe: nothing commits after %s",
                 approved);
     }

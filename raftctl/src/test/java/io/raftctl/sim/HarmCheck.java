@@ -85,7 +85,9 @@ final class HarmCheck {
                 && status != null
                 && status.role() == Event.RoleName.LEADER
                 && status.term() == event.term()
-                && truth.troubles().wereSteadyAt(world.events().now())) {
+                && truth.judges(
+                        "help does no harm",
+                        truth.troubles().wereSteadyAt(world.events().now()))) {
             check(requireNonNull(status.membership().configuration()), changed.configuration());
         }
     }

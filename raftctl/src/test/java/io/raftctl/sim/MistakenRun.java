@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
 import io.raftd.sim.DiskFaults;
+import io.raftd.sim.Judgements;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -382,6 +383,10 @@ final class MistakenRun {
         for (int i = 0; i < keys; i++) {
             writer.writes("data" + i, Writer.LARGE_VALUE, truth.commitBound());
         }
+    }
+
+    Judgements judgements() {
+        return world.judgements();
     }
 
     private void pause(long time) {

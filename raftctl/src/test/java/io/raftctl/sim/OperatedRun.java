@@ -6,6 +6,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Event;
+import io.raftd.sim.Judgements;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.SimPlan;
@@ -231,6 +232,10 @@ final class OperatedRun {
                 }
             });
         }
+    }
+
+    Judgements judgements() {
+        return world.judgements();
     }
 
     private void pause(long time) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.VerbThread;
 import io.raftd.fixture.Sample;
+import io.raftd.sim.Judgements;
 import io.raftd.sim.Violation;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,16 +42,33 @@ class OperatorTest {
     private static final Path REPORTS = Path.of("target", "operator");
     private static final int REPORTED_LINES = 100_000;
 
+    private Judgements judgements = new Judgements();
+    private int runs;
+
+    @AfterEach
+    void checksHaveJudged() {
+        if (runs > 0) {
+            System.out.println(runs + " runs, " + judgements);
+            judgements.check(runs);
+        }
+    }
+
+    private synchronized <K> Set<K> counted(Set<K> seen, Judgements ofRun) {
+        judgements = judgements.plus(ofRun);
+        runs++;
+        return seen;
+    }
+
     @Test
     @Tag(Sample.TAG)
     void promisesHold() {
-        run(TestRun.seed(1), TestRun.scaled(Sample.of(4, 20)), OperatorTest::operated);
+        run(TestRun.seed(1), TestRun.scaled(Sample.of(4, 20)), this::operated);
     }
 
     @Test
     @Tag("slow")
     void clusterMendsItself() {
-        run(TestRun.seed(1), TestRun.scaled(4), OperatorTest::unattended);
+        run(TestRun.seed(1), TestRun.scaled(4), this::unattended);
     }
 
     @Test
@@ -64,16 +83,18 @@ class OperatorTest {
     @Tag("gate")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void clusterMendsItselfOfEveryTrouble() {
-        assertThat(run(TestRun.seed(1), TestRun.scaled(20), OperatorTest::unattended))
+        assertThat(run(TestRun.seed(1), TestRun.scaled(20), this::unattended))
                 .contains(Troubles.Kind.CRASH, Troubles.Kind.WIPE, Troubles.Kind.DAMAGE);
     }
 
-    private static Set<Troubles.Kind> operated(long seed) {
-        return new OperatedRun(seed, REPORTED_LINES).run();
+    private Set<Troubles.Kind> operated(long seed) {
+        OperatedRun run = new OperatedRun(seed, REPORTED_LINES);
+        return counted(run.run(), run.judgements());
     }
 
-    private static Set<Troubles.Kind> unattended(long seed) {
-        return new UnattendedRun(seed, REPORTED_LINES).run();
+    private Set<Troubles.Kind> unattended(long seed) {
+        UnattendedRun run = new UnattendedRun(seed, REPORTED_LINES);
+        return counted(run.run(), run.judgements());
     }
 
     @Test
@@ -82,7 +103,7 @@ class OperatorTest {
     void promisesHoldInEveryTrouble() {
         Set<Troubles.Kind> missing = EnumSet.allOf(Troubles.Kind.class);
         for (int done = 0; done < SOAK_SEEDS && !missing.isEmpty(); done += BATCH) {
-            missing.removeAll(run(TestRun.seed(1) + done, BATCH, OperatorTest::operated));
+            missing.removeAll(run(TestRun.seed(1) + done, BATCH, this::operated));
         }
         assertThat(missing).isEmpty();
     }
@@ -91,27 +112,27 @@ class OperatorTest {
     @Tag("soak")
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void promisesHoldForManySeeds() {
-        run(TestRun.freshSeed(), TestRun.scaled(SOAK_SEEDS), OperatorTest::operated);
+        run(TestRun.freshSeed(), TestRun.scaled(SOAK_SEEDS), this::operated);
     }
 
     @Test
     @Tag("soak")
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void clusterMendsItselfForManySeeds() {
-        run(TestRun.freshSeed(), TestRun.scaled(UNATTENDED_SOAK_SEEDS), OperatorTest::unattended);
+        run(TestRun.freshSeed(), TestRun.scaled(UNATTENDED_SOAK_SEEDS), this::unattended);
     }
 
     @Test
     @Tag(Sample.TAG)
     void mistakesDoNoHarm() {
-        run(TestRun.seed(1), TestRun.scaled(Sample.of(2, 20)), OperatorTest::mistaken);
+        run(TestRun.seed(1), TestRun.scaled(Sample.of(2, 20)), this::mistaken);
     }
 
     @Test
     @Tag("gate")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void noKindOfMistakeDoesHarm() {
-        assertThat(run(TestRun.seed(1), BATCH, OperatorTest::mistaken))
+        assertThat(run(TestRun.seed(1), BATCH, this::mistaken))
                 .containsOnly(MistakenRun.Mishap.values());
     }
 
@@ -119,7 +140,7 @@ class OperatorTest {
     @Tag("soak")
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void mistakesDoNoHarmForManySeeds() {
-        run(TestRun.freshSeed(), TestRun.scaled(MISTAKEN_SOAK_SEEDS), OperatorTest::mistaken);
+        run(TestRun.freshSeed(), TestRun.scaled(MISTAKEN_SOAK_SEEDS), this::mistaken);
     }
 
     @Test
@@ -140,8 +161,9 @@ class OperatorTest {
         return Set.of();
     }
 
-    private static Set<MistakenRun.Mishap> mistaken(long seed) {
-        return new MistakenRun(seed, REPORTED_LINES).run();
+    private Set<MistakenRun.Mishap> mistaken(long seed) {
+        MistakenRun run = new MistakenRun(seed, REPORTED_LINES);
+        return counted(run.run(), run.judgements());
     }
 
     private static <K> Set<K> run(long first, int seeds, LongFunction<Set<K>> one) {

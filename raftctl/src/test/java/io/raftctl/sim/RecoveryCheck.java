@@ -60,7 +60,11 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                 .max()
                 .orElse(0);
         Violation.unless(
-                plan.exit() == 0 || applied == 0 || areOnlyJoinersLeft(survivors, root),
+                !truth.judges(
+                                "recovery",
+                                plan.exit() == 0
+                                        || applied > 0 && !areOnlyJoinersLeft(survivors, root))
+                        || plan.exit() == 0,
                 "Advice is refused: %s",
                 plan);
         if (plan.exit() == 0) {

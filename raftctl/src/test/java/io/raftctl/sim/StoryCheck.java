@@ -121,12 +121,17 @@ final class StoryCheck {
                 && real.paused.stream().allMatch(downtime::hasJournal)
                 && real.witnesses.stream().anyMatch(downtime::hasJournal);
         Violation.unless(
-                !told.isEmpty() || !(isIntact(real) && traced || witnessed),
+                !truth.judges("outage is told", isIntact(real) && traced || witnessed)
+                        || !told.isEmpty(),
                 "The story omits an outage: {%s}",
                 real);
-        if (downtime.wasSlow(real.from, real.to)
-                || told.isEmpty()
-                || !real.leaders.stream().allMatch(downtime::hasJournal)) {
+        boolean sharp = !downtime.wasSlow(real.from, real.to)
+                && !told.isEmpty()
+                && real.leaders.stream().allMatch(downtime::hasJournal);
+        if (real.isOver()) {
+            truth.judges("outage is explained", sharp && isMeasurable(real));
+        }
+        if (!sharp) {
             return;
         }
         boolean measured = told.stream().allMatch(each -> duration(each) != null);
@@ -170,7 +175,7 @@ final class StoryCheck {
         boolean slow = areClocksSteady()
                 ? downtime.wasSlow(time(told, "time"), time(told, "endTime"))
                 : downtime.wasSlow(0, Long.MAX_VALUE - 1);
-        if (slow) {
+        if (!truth.judges("told outage is true", !slow)) {
             return;
         }
         List<Period> real =

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What is really the case in a simulated cluster. None of it comes from raftctl's code. */
 record Truth(Simulator world, Troubles troubles) {
+    /** Counts one case of a check, and returns {@code judged}. */
+    boolean judges(String check, boolean judged) {
+        return world.judgements().judges(check, judged);
+    }
+
     /** Returns the newest committed configuration. */
     Configuration committed() {
         return world.invariants().committedConfiguration();

@@ -5,6 +5,7 @@ import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 
 import io.raftd.raft.model.Configuration;
+import io.raftd.sim.Judgements;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -157,6 +158,10 @@ final class UnattendedRun {
                     "The cluster does not mend itself: %s",
                     health);
         }
+    }
+
+    Judgements judgements() {
+        return world.judgements();
     }
 
     private void pause(long time) {

@@ -117,8 +117,8 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         for (Member member : truth.committed().members()) {
             String id = member.replica().node();
             Violation.unless(
-                    !truth.isKnown(member)
-                            || !truth.hasFailed(member)
+                    !truth.hasFailed(member)
+                            || !truth.judges("verdict names node", truth.isKnown(member))
                             || reasons.stream()
                                     .anyMatch(reason -> text(reason, "node").equals(id)),
                     "The verdict does not name the node %s: %s",
@@ -126,7 +126,10 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                     health);
         }
         for (Troubles.BadLink link : truth.troubles().links()) {
-            if (link.cut() && truth.isInPlace(link.from()) && truth.isInPlace(link.to())) {
+            if (link.cut()
+                    && truth.judges(
+                            "verdict names link",
+                            truth.isInPlace(link.from()) && truth.isInPlace(link.to()))) {
                 Violation.unless(
                         reasons.stream().anyMatch(reason -> names(reason, link)),
                         "The verdict does not name the link from %s to %s: %s",
@@ -175,7 +178,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         if (health.exit() == ErrorCode.NO_QUORUM.exit()) {
             Violation.unless(spare == 0, "The verdict spares voters in an outage: %s", health);
             Violation.unless(
-                    truth.isSlow()
+                    !truth.judges("verdict of outage", !truth.isSlow())
                             || !writer.commitsWithin(SECOND)
                             || beginsToRefuse(health)
                             || beginsToStall()

@@ -26,8 +26,10 @@ public record RunStatistics(
         long done,
         long unknown,
         Map<Fault, Long> faultCounts,
-        Map<String, Long> deaths) {
-    public static final RunStatistics NONE = new RunStatistics(0, 0, 0, 0, 0, Map.of(), Map.of());
+        Map<String, Long> deaths,
+        Judgements judgements) {
+    public static final RunStatistics NONE =
+            new RunStatistics(0, 0, 0, 0, 0, Map.of(), Map.of(), new Judgements());
 
     public RunStatistics plus(RunStatistics other) {
         Map<Fault, Long> faultSums = new EnumMap<>(Fault.class);
@@ -42,7 +44,8 @@ public record RunStatistics(
                 done + other.done,
                 unknown + other.unknown,
                 faultSums,
-                crashSums);
+                crashSums,
+                judgements.plus(other.judgements));
     }
 
     /** Returns the kinds of faults that never had an effect. */

@@ -101,6 +101,8 @@ final class SimHistory {
         if (revision > oldest() && exceedsHeap(revision - 1)) {
             excused = revision - 1;
         }
+        world.judgements()
+                .judges("length of history", oldest() == committed.totals().oldest());
         return revision <= oldest();
     }
 

@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -8,7 +10,6 @@ import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.Walk;
 import io.raftd.server.store.StoreServices;
-
 import java.util.Iterator;
 import java.util.List;
 
@@ -42,14 +43,16 @@ final class SimPastReader {
         StoreReader store = services.store().reader();
         long revision = random.between(store.oldestViewable(), store.revision());
         List<Item> expected = committed.keysAt(revision);
-        if (expected == null || store.isDiscarded() || !store.keepsHistory()) {
+        if (store.isDiscarded()
+                || !store.keepsHistory()
+                || !world.judgements().judges("read of the past", expected != null)) {
             return;
         }
         Reader reader = services.readers().open(loss -> {});
         Walk<Item> items = KeySource.at(reader, revision, KeyRange.prefix(new byte[0]))
                 .keys()
                 .map(KeyCursor::item);
-        Iterator<Item> rest = expected.iterator();
+        Iterator<Item> rest = requireNonNull(expected).iterator();
         services.scheduler().lane().submit(quota -> {
             while (!reader.isClosed() && !quota.isUsedUp()) {
                 boolean done = items.isDone();

@@ -40,6 +40,7 @@ public final class Simulator {
     private final Neighbourhood neighbourhood;
     private final EventQueue events;
     private final EventTrace timeline;
+    private final Judgements judgements = new Judgements();
     private final Invariants invariants;
     private final SimNetwork network;
     private final Founders founders;
@@ -158,6 +159,10 @@ public final class Simulator {
 
     public EventQueue events() {
         return events;
+    }
+
+    public Judgements judgements() {
+        return judgements;
     }
 
     public EventTrace timeline() {
@@ -487,7 +492,8 @@ public final class Simulator {
                 workload.done(),
                 workload.unknown(),
                 faultCounts,
-                crashPoints.deaths());
+                crashPoints.deaths(),
+                judgements);
     }
 
     /**

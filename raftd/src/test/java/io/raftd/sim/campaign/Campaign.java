@@ -51,6 +51,7 @@ final class Campaign {
             for (Future<?> worker : all) {
                 worker.get();
             }
+            campaign.totals.judgements().check(campaign.totals.runs());
             return campaign.totals;
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Error error ? error : new AssertionError(e.getCause());

@@ -23,7 +23,8 @@ final class Seeds {
                 %,d runs, %,d events, %,.0f virtual s in %,.0f s; no violation
                 %,d requests done, %,d of unknown outcome
                 faults: %s
-                deaths: %s""".formatted(
+                deaths: %s
+                %s""".formatted(
                         totals.runs(),
                         totals.events(),
                         totals.virtualSeconds(),
@@ -31,7 +32,8 @@ final class Seeds {
                         totals.done(),
                         totals.unknown(),
                         list(totals.faultCounts()),
-                        list(totals.deaths()));
+                        list(totals.deaths()),
+                        totals.judgements());
     }
 
     private static String list(Map<?, Long> counts) {
