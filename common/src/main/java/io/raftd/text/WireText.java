@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the messages that the protocol carries as plain text: in a response, a status, an event, or
@@ -108,6 +109,18 @@ public final class WireText {
     /** Returns whether a node's error in an older recording means that the node stayed silent. */
     public static boolean saysNoAnswer(String error) {
         return error.startsWith("no answer");
+    }
+
+    /** Classifies the error of a connection, which nodes and the JDK report only as text. */
+    public static LinkFailure linkFailure(@Nullable String error) {
+        if ("connection refused".equalsIgnoreCase(error)) {
+            return LinkFailure.REFUSED;
+        } else if (error != null && error.contains("injected fault")) {
+            return LinkFailure.INJECTED;
+        }
+        return error != null && error.matches("(?s)refused, .*|.*(certificate|TLS|feature level).*")
+                ? LinkFailure.REJECTED
+                : LinkFailure.OTHER;
     }
 
     /** Splits one of the connection problems that a status lists. */

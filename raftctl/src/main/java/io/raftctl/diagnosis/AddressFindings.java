@@ -37,7 +37,7 @@ public final class AddressFindings {
         return findings;
     }
 
-    /** Nothing shows that the advertised address works, so only a person may decide to store it. */
+    /** Reports an advertised address that may not work, and so leaves the choice to a person. */
     private static Finding onlyAdvertised(NodeView member, String address) {
         String id = member.name();
         return Finding.of(

@@ -1,9 +1,12 @@
 package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import io.raftd.text.WireText;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,9 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * One trouble, told once.
+ * A group of findings that have one root cause, and are reported together.
  *
- * @param findings the one that names it, its like on other nodes, and those that they explain
+ * @param findings the root cause first, then the same finding on other nodes and the consequences
  */
 public record Cause(ClusterView view, List<Finding> findings) {
     Cause with(Finding more) {
@@ -55,7 +58,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return capitalized(message());
     }
 
-    /** Returns the same for a place with little room. */
+    /** Returns a short form of the {@link #headline}. */
     public String brief() {
         return capitalized(forAllNodes(root().brief()));
     }
@@ -65,10 +68,12 @@ public record Cause(ClusterView view, List<Finding> findings) {
         if (nodes.size() <= root().nodes().size()) {
             return text;
         }
-        String unreachable = nodes.get(0) + " is unreachable";
-        return root().brief().startsWith(unreachable)
-                ? Phrases.and(nodes) + " are unreachable"
-                        + root().brief().substring(unreachable.length())
+        NodeView first = view.allCalled(nodes.get(0)).stream()
+                .filter(node -> !node.isReachable())
+                .findFirst()
+                .orElse(null);
+        return root().code() == FindingCode.UNREACHABLE && first != null && first.witness() == null
+                ? Phrases.and(nodes) + " are unreachable: " + first.error()
                 : text + "; likewise " + Phrases.and(nodes.subList(1, nodes.size()));
     }
 
@@ -80,7 +85,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return keep ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
-    /** Returns what the trouble does to the cluster. A split says itself why there is no leader. */
+    /** Returns the consequences for the cluster, except those that a split already states. */
     private List<Finding> outcomes() {
         return findings.stream()
                 .skip(1)
@@ -90,7 +95,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .toList();
     }
 
-    /** Returns a line for each node, and for each outcome that stops requests, for a monitor. */
+    /** Returns the lines for a monitor: one for each node, and one for each critical outcome. */
     public List<String> summary() {
         return Stream.concat(
                         findings.stream()
@@ -107,7 +112,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return meaning(outcome -> capitalized(outcome.brief()) + ".");
     }
 
-    /** Returns the same, with the code of each outcome. */
+    /** Returns the {@link #meaning()} with the code of each outcome. */
     public List<String> codedMeaning() {
         return meaning(outcome -> outcome.code() + ": " + outcome.message());
     }
@@ -128,16 +133,18 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return step.kind() == Step.Kind.NOTE && step.arguments().isEmpty();
     }
 
+    /** Returns whether enough unreachable voters for a quorum may still be running. */
     private boolean mayHideAQuorum() {
         return root().code() == FindingCode.UNREACHABLE
                 && view.has(Reason.Code.NO_QUORUM)
                 && view.voters()
                                 .surplus(node -> nodes().contains(node.name())
-                                        && !"connection refused".equalsIgnoreCase(node.error()))
+                                        && WireText.linkFailure(node.error())
+                                                != LinkFailure.REFUSED)
                         >= 0;
     }
 
-    /** Returns what to do. An outcome's steps count if they ask for more than the root's. */
+    /** Returns the root cause's steps, and those of an outcome that needs a further deed. */
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>(
                 root().steps().stream().dropWhile(Cause::isRemark).toList());

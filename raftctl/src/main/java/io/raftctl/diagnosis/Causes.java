@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which finding explains which, by the roles in {@link FindingCode}. */
@@ -48,7 +49,7 @@ public final class Causes {
         }
     }
 
-    /** Of several faults, an outcome belongs to the one that its steps deal with. */
+    /** Returns whether an outcome's steps deal with this cause, rather than with another fault. */
     private static boolean isCuredWith(Cause cause, Finding outcome) {
         List<String> nodes =
                 outcome.steps().stream().flatMap(step -> step.nodes().stream()).toList();
@@ -79,7 +80,7 @@ public final class Causes {
         };
     }
 
-    /** The advice for a missing or moved member also deals with the empty node at its address. */
+    /** Returns whether a joining node is blocked at a missing or moved member's address. */
     private static boolean occupiesAddress(Finding missing, Finding joiner) {
         boolean moved = missing.code() == FindingCode.MOVED;
         Object address = missing.evidence().get(moved ? "configAddress" : "address");
@@ -100,7 +101,7 @@ public final class Causes {
                 .anyMatch(NodeView::isVoter);
     }
 
-    /** Broken links explain why a node is behind only if that to the leader is among them. */
+    /** Returns whether the cause is broken links, none of them from this node to the leader. */
     private boolean sparesLeadersLink(Finding cause, Finding symptom) {
         String leader = view.leader();
         return cause.nodes().size() > 1
@@ -111,21 +112,33 @@ public final class Causes {
     }
 
     /** Returns whether two findings say and advise the same, apart from ids and addresses. */
-    private static boolean areAlike(Finding one, Finding other) {
+    private boolean areAlike(Finding one, Finding other) {
         return one.code() == other.code()
                 && one.nodes().size() == 1
                 && other.nodes().size() == 1
                 && !one.nodes().equals(other.nodes())
                 && !one.code().isDivergence()
-                && pattern(one).equals(pattern(other));
+                && withoutNode(one).equals(withoutNode(other));
     }
 
     /**
-     * Moves need not have the same steps, because the first update tells the nodes all addresses.
+     * Returns what is printed for a finding, without its node's id and addresses. It omits the
+     * steps of a move, because the first update tells the nodes all addresses.
      */
-    private static String pattern(Finding finding) {
+    private String withoutNode(Finding finding) {
+        String id = finding.nodes().get(0);
+        String names = Stream.concat(
+                        Stream.of(
+                                id,
+                                finding.evidence().getOrDefault("address", id).toString()),
+                        view.nodes().stream()
+                                .filter(node -> node.name().equals(id))
+                                .flatMap(node -> Stream.of(node.address(), node.actualAddress())))
+                .sorted(Comparator.reverseOrder())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|", "(?<!\\w)(", ")(?!\\w)"));
         String text =
                 finding.brief() + (finding.code() == FindingCode.MOVED ? "" : finding.steps());
-        return text.replaceAll("\\S+:\\d+|\\b" + Pattern.quote(finding.nodes().get(0)) + "\\b", "");
+        return text.replaceAll(names, "");
     }
 }

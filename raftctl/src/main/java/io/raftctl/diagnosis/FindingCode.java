@@ -21,7 +21,7 @@ public enum FindingCode {
     DIVERGED(error().as(FAULT).from(Code.DIVERGED, ProblemAdvice::diverged)),
     /** One term has two leaders, which violates Raft's safety. */
     TWO_LEADERS(error()),
-    /** No node answers, which only the dashboard outlasts. */
+    /** No node answers. Only the dashboard shows this, because the verbs fail instead. */
     NO_ANSWER(error()),
     NOT_FORMED(
             error().from(Code.NOT_FORMED, ProblemAdvice::notFormed).next("status", "-o", "wide")),
@@ -151,7 +151,7 @@ public enum FindingCode {
     FEATURE_LEVEL(note()),
     /** Authentication is on, but the nodes do not use TLS. */
     PLAIN_PASSWORDS(note()),
-    /** The autopilot could not bring a member back on an empty disk, for want of a seed. */
+    /** A member's --join lists no other member, so it could not rejoin on an empty disk. */
     STALE_JOIN(note()),
     EVEN_VOTERS(note()),
     SINGLE_VOTER(note()),
@@ -185,7 +185,7 @@ public enum FindingCode {
         return traits.severity;
     }
 
-    /** Returns whether waiting does not cure it, while the cluster works. */
+    /** Returns whether the problem neither ends by itself nor stops the cluster. */
     public boolean isLasting() {
         return traits.lasting;
     }

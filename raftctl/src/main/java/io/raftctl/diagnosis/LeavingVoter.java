@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param isApart whether a link between it and a member is broken
  */
 public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
-    /** Returns those that answer. */
+    /** Returns the leaving voters that answer. */
     public static List<LeavingVoter> of(ClusterView view) {
         List<Status> members = view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))

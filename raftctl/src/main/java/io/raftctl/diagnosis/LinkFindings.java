@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class LinkFindings {
     private LinkFindings() {}
 
-    /** Returns a finding for each pair, and those that sum them up. */
+    /** Returns a finding for each pair of nodes, and a summary for a split or several links. */
     public static List<Finding> of(ClusterView view, List<BrokenLink> links) {
         List<Finding> findings = new ArrayList<>();
         for (BrokenLink link : links) {
@@ -79,7 +79,7 @@ public final class LinkFindings {
                 && node.status().getConfigIndex() < newest;
     }
 
-    /** Returns whether a finding that sums up links includes that of another finding. */
+    /** Returns whether the summary {@code whole} covers the finding for a single link. */
     static boolean includes(Finding whole, Finding link) {
         return link.code() == FindingCode.NO_CONNECTION
                 && whole.evidence().get("links") instanceof List<?> pairs

@@ -26,7 +26,7 @@ public record MemberAdvice(ClusterView view) {
     /** A node that has answered the leader within this time is still running. */
     private static final long RUNNING_MS = 500;
 
-    /** So many voters survive a failure, unless dead ones raise their quorum. */
+    /** With this many working voters, the cluster still survives a failure after a removal. */
     private static final int ENOUGH_VOTERS = 3;
 
     boolean canChange() {
@@ -43,10 +43,7 @@ public record MemberAdvice(ClusterView view) {
                 >= 0;
     }
 
-    /**
-     * Returns the advice to wait if the autopilot is dealing with this node, and otherwise null. It
-     * cannot go on without a process.
-     */
+    /** Returns the advice to wait if the node runs and the autopilot is repairing it, or null. */
     private @Nullable List<Step> byAutopilot(String id) {
         boolean runs = view.nodes().stream()
                 .anyMatch(node -> id.equals(node.id()) && (node.isReachable() || node.isUp()));
@@ -64,7 +61,7 @@ public record MemberAdvice(ClusterView view) {
                 .orElse(null);
     }
 
-    /** Only a leader can supply a log, and without one the damaged log may be the only copy. */
+    /** Returns the steps for a damaged log, or none while no leader could supply a new one. */
     List<Step> damaged(String id) {
         List<Step> wait = byAutopilot(id);
         if (wait != null || !canChange()) {
@@ -199,7 +196,7 @@ public record MemberAdvice(ClusterView view) {
         return start(List.of(node), "that host").thenRun("wait", "caught-up=" + node.name());
     }
 
-    /** A node that neither answers nor refuses may hang, and then a start would do nothing. */
+    /** Returns the step that starts the nodes, or restarts them if they are silent and may hang. */
     private static Step start(List<NodeView> nodes, String where) {
         List<String> ids = nodes.stream().map(NodeView::name).toList();
         boolean silent =
@@ -207,7 +204,7 @@ public record MemberAdvice(ClusterView view) {
         return Step.deed(Deed.START, (silent ? "restart" : "start") + " raftd on " + where, ids);
     }
 
-    /** {@code mayBeLost} is false if the node has been silent too briefly to give up on it. */
+    /** Returns the steps for a missing member. They replace it only if it {@code mayBeLost}. */
     public List<Step> unreachable(NodeView node, boolean mayBeLost) {
         String id = node.name();
         // The autopilot waits for a learner that is down, but does not start it.

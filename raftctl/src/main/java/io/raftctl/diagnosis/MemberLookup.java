@@ -117,9 +117,7 @@ public final class MemberLookup {
                                                         && !seeksAnotherCluster(view, node)));
     }
 
-    /**
-     * Returns whether the node has another cluster, which a wiped member cannot have founded alone.
-     */
+    /** Returns whether the node belongs to another cluster with several voters. */
     private static boolean isNeighbour(ClusterView view, NodeView node) {
         Status status = node.status();
         return status != null

@@ -136,7 +136,7 @@ public final class NonMemberFindings {
                 + (leader == null ? "HOST:PORT" : leader.address()))));
     }
 
-    /** Until its removal is committed, the cluster may still need a node and its data. */
+    /** Returns whether the node's removal is committed. Until then, it may still be needed. */
     private static boolean isRemoved(ClusterView view, Answer nonMember) {
         return MemberState.REMOVED.is(nonMember.status().getState())
                 || view.hasCommittedMembers()

@@ -146,7 +146,7 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
         return forNode(this::unstall);
     }
 
-    /** If the entries have arrived, it is the disk that holds them up. */
+    /** Returns a check of the node's disk if the entries have arrived, or else of its link. */
     private List<Step> unstall(NodeView node) {
         String id = node.name();
         Step check = MemberLookup.hasUnstoredEntries(node)

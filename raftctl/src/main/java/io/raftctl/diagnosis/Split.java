@@ -8,12 +8,13 @@ import io.raftd.client.view.NodeView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
+import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param sides that of the leader first, and then the larger ones
  */
 public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView>> sides) {
-    /** Only a note, because the command fails unless the cluster is the user's playground. */
+    /** The step that ends injected faults. It is a note, since it works only in a playground. */
     public static final Step HEAL =
             Step.note("a restart ends them, or in a playground:").command("playground", "heal");
-
-    /** The errors of a peer that was reached. */
-    private static final Pattern REJECTION =
-            Pattern.compile("^refused, |certificate|TLS|feature level");
 
     /** Returns null unless the reports show sides. */
     public static @Nullable Split of(ClusterView view) {
@@ -64,7 +61,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     static boolean isOfNetwork(BrokenLink link) {
-        return !link.misdirected() && !REJECTION.matcher(link.cause()).find();
+        return !link.misdirected() && WireText.linkFailure(link.cause()) != LinkFailure.REJECTED;
     }
 
     private static boolean fails(NodeView from, NodeView to, List<BrokenLink> links) {
@@ -73,7 +70,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         .anyMatch(link -> link.from().equals(from) && link.to().equals(to));
     }
 
-    /** A node that has missed the addition of a member reports no link to it. */
+    /** Returns whether a node has heard of a member. If not, it reports no link to it. */
     static boolean knows(NodeView node, NodeView member) {
         Status own = status(node);
         return own.getConfigIndex() >= status(member).getConfigIndex()
@@ -116,7 +113,8 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
             steps.add(Step.note("No side has a quorum, so nothing commits."));
         }
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
-        if (across.stream().anyMatch(link -> link.cause().contains("injected fault"))) {
+        if (across.stream()
+                .anyMatch(link -> WireText.linkFailure(link.cause()) == LinkFailure.INJECTED)) {
             steps.add(Step.deed(Deed.MEND_LINK, "end the injected faults that divide them", all));
             steps.add(HEAL);
         } else {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class Traits {
     /** The place of a kind among causes and effects. */
     enum Role {
-        /** It explains only the kinds that name it. */
+        /** The finding explains only the kinds that list it in {@link Traits#dueTo}. */
         PLAIN,
-        /** It keeps its nodes from their work, and so explains their symptoms and the outcomes. */
+        /** A node or a link has failed, which explains its symptoms and the outcomes. */
         FAULT,
         /** A node does not keep up, for whatever reason. */
         SYMPTOM,
@@ -52,7 +52,7 @@ final class Traits {
         return this;
     }
 
-    /** The kind stands for a reason of {@code health}, with the advice of the node's alarm. */
+    /** Derives this kind from a reason of {@code health}, with the advice of the node's alarm. */
     Traits from(Reason.Code code) {
         reason = code;
         return this;
@@ -73,13 +73,13 @@ final class Traits {
         return next(unused -> Step.run(List.of(words)));
     }
 
-    /** These kinds explain this one on the same node, or on any voter if it is an outcome. */
+    /** Sets the kinds that explain this one: on its node, or on any voter if it is an outcome. */
     Traits dueTo(FindingCode... kinds) {
         causes = List.of(kinds);
         return this;
     }
 
-    /** Waiting does not cure it, and the cluster works meanwhile. */
+    /** Marks a problem that does not end by itself, and does not stop the cluster. */
     Traits lasting() {
         lasting = true;
         return this;

@@ -7,6 +7,7 @@ import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 class CausesTest {
     private final List<Status.Builder> nodes =
             IntStream.rangeClosed(1, 5).mapToObj(CausesTest::node).toList();
+
+    private String absence = "no answer";
 
     private static MemberInfo member(int number) {
         return MemberInfo.newBuilder()
@@ -73,6 +76,10 @@ class CausesTest {
     }
 
     private List<Cause> causes(int answering) {
+        return new Findings(view(answering)).causes();
+    }
+
+    private ClusterView view(int answering) {
         for (Status.Builder peer : nodes.subList(0, 4)) {
             nodes.get(4)
                     .addPeersBuilder()
@@ -84,9 +91,9 @@ class CausesTest {
         List<Sighting> sightings = nodes.stream()
                 .map(node -> node.getNode().compareTo("n" + answering) <= 0
                         ? Sighting.answered(node.getAddress(), node.build(), 0)
-                        : Sighting.failed(node.getAddress(), "no answer"))
+                        : Sighting.failed(node.getAddress(), absence))
                 .toList();
-        return new Findings(ClusterView.of(sightings, ClusterView.LAG_BY_TIME)).causes();
+        return ClusterView.of(sightings, ClusterView.LAG_BY_TIME);
     }
 
     private List<String> told(int answering) {
@@ -147,6 +154,7 @@ class CausesTest {
     @Test
     void bridgeIsNoSplit() {
         separate("12", "45");
+        assertThat(causes(5).get(0).root().code()).isEqualTo(FindingCode.BROKEN_LINKS);
         assertThat(told(5))
                 .startsWith(
                         "No link works between n1 n2 and n4 n5",
@@ -208,5 +216,31 @@ class CausesTest {
         assertThat(causes(5))
                 .extracting(cause -> cause.root().code())
                 .containsExactly(FindingCode.DISK_STALLED, FindingCode.NETWORK_SPLIT);
+    }
+
+    @Test
+    void findingsAreAlikeOnlyIfNothingButTheirNodesDiffers() {
+        List<Finding> findings = Stream.of(
+                        "n1 at 10.0.0.1:7001 expires at 2031-01-01T10:00:00Z",
+                        "n2 at 10.0.0.2:7001 expires at 2031-01-20T10:00:00Z",
+                        "n3 at 10.0.0.3:7001 expires at 2031-01-01T10:00:00Z")
+                .map(text -> Finding.of(
+                        FindingCode.CERTIFICATE_EXPIRES,
+                        text.substring(0, 2),
+                        text,
+                        Step.run("status")))
+                .toList();
+        assertThat(Causes.of(view(5), findings))
+                .extracting(Cause::nodes)
+                .containsExactly(List.of("n1", "n3"), List.of("n2"));
+    }
+
+    @Test
+    void majorityThatRefusesConnectionsIsDown() {
+        separate("12", "345");
+        absence = "connection refused";
+        assertThat(told(2))
+                .startsWith("n3, n4 and n5 are unreachable: connection refused")
+                .noneMatch(line -> line.contains("split"));
     }
 }
