@@ -30,7 +30,7 @@ record ErrorReporter(Globals globals) {
         }
         if (failure.code() == ErrorCode.USAGE && failure.next().isEmpty()) {
             failure = failure.withNext(verb.qualifiedName() + " --help");
-        } else if (failure.endsWith(GeneralSteps.CHECK_ENDPOINTS)) {
+        } else if (failure.next().contains(GeneralSteps.CHECK_ENDPOINTS)) {
             failure = withSourceOfEndpoints(failure);
         }
         return report(failure);
@@ -55,14 +55,15 @@ record ErrorReporter(Globals globals) {
      */
     private Failure withSourceOfEndpoints(Failure failure) {
         if (globals.connection().hasEndpoints()) {
-            return failure.withNext("check the network, and the addresses in --endpoints");
+            return failure.checking("the addresses in --endpoints");
         }
         ClusterContext source = globals.connection().endpointsSource();
         if (source != null) {
-            return failure.withNext("check the network, and the addresses in " + source.source());
+            return failure.checking("the addresses in " + source.source());
         }
-        if (globals.connection().hasAddresses()) {
-            return failure;
+        if (globals.connection().hasAddresses()
+                || !failure.endsWith(GeneralSteps.CHECK_ENDPOINTS)) {
+            return failure.checking("the addresses in RAFTCTL_ENDPOINTS");
         }
         return failure.withMessage("no node answers at the default addresses")
                 .withNext(

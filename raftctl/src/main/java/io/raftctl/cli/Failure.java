@@ -11,6 +11,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.LinkFailure;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import io.raftd.text.TerminalText;
@@ -132,15 +133,28 @@ public final class Failure extends CodedException {
         return withNext(steps);
     }
 
+    /** Returns whether every endpoint refused the connection, so that the network works. */
+    public boolean isRefusedByAll() {
+        return !endpoints.isEmpty()
+                && endpoints.stream()
+                        .allMatch(at -> WireText.linkFailure(at.cause) == LinkFailure.REFUSED);
+    }
+
+    /** Rewords the advice for unreachable nodes. {@code addresses} says which ones to check. */
+    public Failure checking(String addresses) {
+        String first = isRefusedByAll() ? "start the nodes, or check " : "check the network, and ";
+        return reword(GeneralSteps.CHECK_ENDPOINTS, first + addresses);
+    }
+
     boolean endsWith(Step step) {
         return !next().isEmpty() && next().get(next().size() - 1).equals(step);
     }
 
-    /** If the steps end with this one, returns a copy that has {@code text} in its place. */
+    /** Returns a copy that has {@code text} in the place of this step. */
     public Failure reword(Step step, String text) {
-        return endsWith(step)
-                ? withNext(next().subList(0, next().size() - 1)).then(Step.of(text))
-                : this;
+        return withNext(next().stream()
+                .map(each -> each.equals(step) ? Step.of(text) : each)
+                .toList());
     }
 
     /**

@@ -134,7 +134,7 @@ public final class ClusterProbe implements Closeable {
 
     /** Returns the failure for a view in which no node answered. */
     public Failure noAnswer(ClusterView view, ErrorCode code) {
-        return new Failure(
+        Failure failure = new Failure(
                         code,
                         "no node answers from here; the cluster may still serve others",
                         view.nodes().stream()
@@ -142,6 +142,9 @@ public final class ClusterProbe implements Closeable {
                                         n.address(), String.valueOf(n.error())))
                                 .toList())
                 .then(GeneralSteps.CHECK_ENDPOINTS);
+        return failure.isRefusedByAll()
+                ? failure.withMessage("no node answers; raftd is not running at these addresses")
+                : failure;
     }
 
     /** Returns the view from a single poll, even if no node answers. */

@@ -6,9 +6,11 @@ import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
+import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,12 +47,7 @@ public record Findings(
     /** Returns the reasons of {@code health} and what explains them, or nothing if it has none. */
     public List<Finding> all() {
         if (!view.isAnswered()) {
-            return List.of(Finding.of(
-                            FindingCode.NO_ANSWER,
-                            List.of(),
-                            "no node answers from here. The cluster may still serve others.",
-                            Step.run("status"))
-                    .advising(noAnswer()));
+            return List.of(noAnswer());
         }
         if (view.reasons().isEmpty()) {
             return List.of();
@@ -148,19 +145,29 @@ public record Findings(
                 + " until " + until));
     }
 
-    /** Returns the error of each address, followed by the advice. */
-    private List<Step> noAnswer() {
+    /** Reports that no node answers, with the error of each address. */
+    private Finding noAnswer() {
         List<Step> steps = new ArrayList<>();
         for (NodeView node : view.nodes()) {
             steps.add(Step.note(node.address() + "  " + node.error()));
         }
-        steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
-        view.nodes().stream()
-                .min(Comparator.comparingLong(
-                        node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
-                .ifPresent(node -> steps.add(Step.of("log in to a node and run:")
-                        .command("-e", node.address(), "health", "--local")));
-        return steps;
+        String message = "no node answers from here. The cluster may still serve others.";
+        if (!view.nodes().isEmpty()
+                && view.nodes().stream()
+                        .allMatch(node ->
+                                WireText.linkFailure(node.error()) == LinkFailure.REFUSED)) {
+            message = "no node answers. raftd is not running at these addresses.";
+            steps.add(Step.of("start the nodes, or check the addresses (raftctl -e)"));
+        } else {
+            steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
+            view.nodes().stream()
+                    .min(Comparator.comparingLong(node ->
+                            Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
+                    .ifPresent(node -> steps.add(Step.of("log in to a node and run:")
+                            .command("-e", node.address(), "health", "--local")));
+        }
+        return Finding.of(FindingCode.NO_ANSWER, List.of(), message, Step.run("status"))
+                .advising(steps);
     }
 
     /** Returns the lines that follow the list of problems during an outage. */

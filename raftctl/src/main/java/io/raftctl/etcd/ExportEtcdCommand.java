@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
@@ -57,9 +56,7 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             report.notes().forEach(globals::say);
             return 0;
         } catch (Failure e) {
-            throw e.reword(
-                    GeneralSteps.CHECK_ENDPOINTS,
-                    "check the network, and name raftd's nodes with --from");
+            throw e.checking("that --from names raftd's nodes");
         }
     }
 }

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 import io.raftctl.backup.RestoreSteps;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -81,9 +80,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             report.notes(globals().format().isJson()).forEach(globals()::say);
             return 0;
         } catch (Failure e) {
-            throw e.reword(
-                    GeneralSteps.CHECK_ENDPOINTS,
-                    "check the network, and name raftd's nodes with --to");
+            throw e.checking("that --to names raftd's nodes");
         }
     }
 

@@ -1,10 +1,12 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,8 +63,10 @@ final class JournalSourceOptions {
                                     .toList())
                     .withNext(
                             isStored()
-                                    ? "give --data-dir the directory that raftd uses as --data"
-                                    : "check the network and the addresses, or use --data-dir DIR");
+                                    ? Step.of("give --data-dir the directory"
+                                            + " that raftd uses as --data")
+                                    : GeneralSteps.CHECK_ENDPOINTS)
+                    .checking("the addresses, or use --data-dir DIR");
         }
         return warn(globals, batch);
     }

@@ -10,9 +10,12 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Steps;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the problem descriptions and table cells that appear both in the dashboard and in
@@ -83,5 +86,18 @@ class FindingsTest {
         NodeView old = view.nodes().get(2);
         assertThat(NodeStateText.of(view, old)).isEqualTo("old leader");
         assertThat(NodeStateText.role(view, old)).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connection refused, start the nodes", "no answer within 2 s, check the VPN"})
+    void networkIsNotSuspectedIfEveryNodeRefusesTheConnection(String error, String advice) {
+        List<Sighting> failed = List.of(
+                Sighting.failed(n1.getAddress(), "connection refused"),
+                Sighting.failed(n2.getAddress(), error));
+        Cause cause = new Findings(ClusterView.of(failed, ClusterProbe.MAX_LAG))
+                .causes()
+                .get(0);
+        assertThat(cause.root().code()).isEqualTo(FindingCode.NO_ANSWER);
+        assertThat(cause.steps().get(0).text()).startsWith(advice);
     }
 }

@@ -174,8 +174,8 @@ class HealthCommandTest {
         Result unknown = cluster.cli().run("health", "--nagios", "--timeout", "500ms");
         assertThat(unknown.exit()).isEqualTo(3);
         assertThat(unknown.out())
-                .isEqualTo("RAFTD UNKNOWN - no node answers from here;"
-                        + " the cluster may still serve others\n");
+                .isEqualTo("RAFTD UNKNOWN - no node answers;"
+                        + " raftd is not running at these addresses\n");
     }
 
     @Test

@@ -360,8 +360,8 @@ class StatusCommandTest {
         assertThat(text.exit()).isEqualTo(3);
         assertThat(text.out()).isEmpty();
         assertThat(text.err())
-                .startsWith("raftctl: no node answers from here;"
-                        + " the cluster may still serve others\n  127.0.0.1:");
+                .startsWith("raftctl: no node answers;"
+                        + " raftd is not running at these addresses\n  127.0.0.1:");
         Result json = new Cli().run("-o", "jsonl", "status", "-e", endpoints, "--timeout", "1s");
         assertThat(json.exit()).isEqualTo(3);
         assertThat(json.error().get("error").getAsString()).isEqualTo("UNREACHABLE");
