@@ -227,4 +227,19 @@ class ClusterChoiceTest {
         assertThat(request.next(now)).isEqualTo(new RequestStep.End());
         assertThat(request.outcome().code()).isEqualTo(code);
     }
+
+    /** A later command in a shell knows the cluster before any node has answered. */
+    @Test
+    void strictClientThatRemembersItsClusterStillWaitsForTheOtherEndpoints() {
+        RoutingTable known = new RoutingTable(List.of(A, B), REAL, 1);
+        known.strict(true);
+        now = TIMEOUT;
+        request = new RetryingRequest(known, RetryPolicy.WRITE, null, now, TIMEOUT);
+        known.dialing(A, now);
+        known.opened(B, welcome(REAL, "b", "a", "b"), now);
+        assertThat(request.next(now))
+                .isEqualTo(new RequestStep.Wait(now + RetryingRequest.HANDSHAKE_WAIT));
+        known.opened(A, welcome(OTHER, "a", "a"), now);
+        expectEnd(ErrorCode.MISMATCH);
+    }
 }

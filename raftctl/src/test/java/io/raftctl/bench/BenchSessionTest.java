@@ -2,6 +2,7 @@ package io.raftctl.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
@@ -143,5 +144,16 @@ class BenchSessionTest {
         String options = "-e " + cluster.endpoints() + " --tls off";
         assertThat(bench("get --keys 5 --size 0 " + options).err())
                 .contains("raftctl " + options + " bench get --keys 5 --size 0");
+    }
+
+    @Test
+    void writesNothingWhileTwoClustersAnswer() {
+        cluster.secede(cluster.node(3));
+        // The client waits only briefly for n3, which a busy machine may delay.
+        await().untilAsserted(() -> {
+            List<String> before = store.keys();
+            assertThat(bench("put --keep").err()).contains("two clusters");
+            assertThat(store.keys()).isEqualTo(before);
+        });
     }
 }

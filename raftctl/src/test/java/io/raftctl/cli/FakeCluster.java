@@ -39,6 +39,7 @@ public final class FakeCluster implements Closeable {
     private final Map<Request.OpCase, Behaviour> behaviours = new ConcurrentHashMap<>();
     private volatile ByteString clusterId = ByteString.copyFromUtf8("the cluster's id");
     private volatile String leader = "n1";
+    private volatile String seceded = "";
     private String timeout = "20s";
 
     public FakeCluster() {
@@ -133,6 +134,11 @@ public final class FakeCluster implements Closeable {
         clusterId = Uuids.bytes(cluster);
     }
 
+    /** Lets a node greet clients as the only member of another cluster. */
+    public void secede(FakeNode node) {
+        seceded = node.id();
+    }
+
     public FakeCluster leader(String id) {
         leader = id;
         return this;
@@ -215,6 +221,11 @@ public final class FakeCluster implements Closeable {
                 .setMaxRequestBytes(1 << 20);
         if (!members.has(node.info())) {
             return welcome.build();
+        }
+        if (node.id().equals(seceded)) {
+            return welcome.setCluster(Uuids.bytes(new UUID(7, 7)))
+                    .addMembers(node.info())
+                    .build();
         }
         welcome.setCluster(clusterId);
         for (MemberInfo member : members.all()) {

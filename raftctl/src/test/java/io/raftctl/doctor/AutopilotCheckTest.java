@@ -42,4 +42,14 @@ class AutopilotCheckTest {
         fixture.node("n1", status -> status.setAutopilot(true));
         assertThat(fixture.codes()).isEmpty();
     }
+
+    @Test
+    void reportsAJoinListWithoutAnotherMember() {
+        fixture.node("n2", status -> status.addJoin(status.getAddress()).addJoin("127.0.0.1:7009"));
+        assertThat(fixture.codes()).isEmpty();
+        fixture.all(status -> status.setAutopilot(true));
+        assertThat(fixture.finding(FindingCode.STALE_JOIN).nodes()).containsExactly("n2");
+        fixture.node("n2", status -> status.addJoin(FactsFixture.member("n3").getAddress()));
+        assertThat(fixture.codes()).isEmpty();
+    }
 }

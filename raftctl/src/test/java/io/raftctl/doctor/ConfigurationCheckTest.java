@@ -102,4 +102,14 @@ class ConfigurationCheckTest {
         assertThat(Steps.labelled(finding.steps()))
                 .containsExactly("next: do not stop n1 or n2 until n3 works again");
     }
+
+    @Test
+    void reportsABootstrapListWithoutWhichTheOtherVotersHaveAQuorum() {
+        FactsFixture grown = new FactsFixture();
+        grown.node("n1", status -> status.addBootstrap(FactsFixture.member("n1")));
+        assertThat(grown.finding(FindingCode.STALE_BOOTSTRAP).message())
+                .isEqualTo("n1 would found a second cluster on an empty disk");
+        grown.node("n1", status -> status.addBootstrap(FactsFixture.member("n2")));
+        assertThat(grown.codes()).isEmpty();
+    }
 }

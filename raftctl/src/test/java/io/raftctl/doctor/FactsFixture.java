@@ -257,7 +257,10 @@ final class FactsFixture {
                     .address(finding.next())
                     .toString();
             assertThat(command).as(finding.toString()).startsWith("raftctl ");
-            CommandSpecs.parse(List.of(command.substring("raftctl ".length()).split(" ", -1)));
+            if (!command.endsWith("--help")) {
+                CommandSpecs.parse(
+                        List.of(command.substring("raftctl ".length()).split(" ", -1)));
+            }
             for (String line : Steps.labelled(finding.steps())) {
                 String[] parts = line.split("raftctl ", 2);
                 if (parts.length == 2 && !line.endsWith("--help")) {

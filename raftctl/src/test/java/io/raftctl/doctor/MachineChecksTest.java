@@ -158,4 +158,14 @@ class MachineChecksTest {
                 .containsEntry("nothingReceivedFrom", List.of("n3"))
                 .containsEntry("delayedWith", List.of("n3"));
     }
+
+    @Test
+    void notesPasswordsWithoutTls() {
+        FactsFixture fixture = new FactsFixture();
+        fixture.all(status -> status.getCoordinationBuilder().setAuthentication(true));
+        assertThat(fixture.codes()).containsExactly(FindingCode.PLAIN_PASSWORDS);
+        assertThat(fixture.exit()).isZero();
+        fixture.all(status -> status.getTlsBuilder().setValidUntilMs(Long.MAX_VALUE));
+        assertThat(fixture.codes()).isEmpty();
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ class SlowWriteCheckTest {
                 .extracting(Finding::message)
                 .containsExactly(
                         "n3's disk takes 180 ms for an fsync", "the round trip to n2 takes 300 ms");
+        assertThat(fixture.codes()).containsOnly(FindingCode.SLOW_WRITES);
         assertThat(fixture.findings().get(0).evidence())
                 .containsEntry("writes", 42L)
                 .containsEntry("ageMs", 60_000L);

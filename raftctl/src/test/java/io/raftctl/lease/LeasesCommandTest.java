@@ -2,6 +2,7 @@ package io.raftctl.lease;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.FakeCluster;
@@ -101,5 +102,17 @@ class LeasesCommandTest {
         assertThat(cluster.cli().run("leases", "revoke", "b2", "--yes").out())
                 .isEqualTo("Revoked 1 lease with 3 keys\n");
         assertThat(leases).containsOnlyKeys(0xc3L);
+    }
+
+    @Test
+    void revokesNothingWhileTwoClustersAnswer() {
+        cluster.secede(cluster.node(3));
+        // The client waits only briefly for n3, which a busy machine may delay.
+        await().untilAsserted(() -> {
+            grant(0xb2, "db/");
+            assertThat(cluster.cli().run("leases", "revoke", "b2", "--yes").err())
+                    .contains("two clusters");
+            assertThat(leases).hasSize(3);
+        });
     }
 }

@@ -6,10 +6,14 @@ import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.ChangeCase;
+import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Status;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -228,5 +232,18 @@ class MemberReplaceCommandTest {
                 cluster.cli().run("member", "replace", "n3", "n4", n4.address()),
                 6,
                 "n4/6469736b was removed");
+    }
+
+    @Test
+    void voterIsNotConfirmedWhileANeighboursNodeAnswersUnderItsName() {
+        Status.Builder foreign = cluster.node(3).status().setCluster(Uuids.bytes(new UUID(7, 7)));
+        FakeNode namesake = cluster.wipe(cluster.node(3));
+        foreign.setDisk(namesake.disk());
+        cluster.on(
+                Request.OpCase.STATUS,
+                (node, request, body) -> FakeNode.Answer.of(Response.newBuilder()
+                        .setStatus(node == namesake ? foreign : node.status())));
+        refused(cluster.cli().run("member", "promote", "n3", "--yes"), 6, "n3");
+        assertThat(cluster.changes()).isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.monitoring;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
@@ -149,6 +150,20 @@ class HealthAlertsTest {
                 .collect(toSet());
     }
 
+    /** No status shows NOT_SERVING. The command finds it by trying a read. */
+    @ParameterizedTest
+    @EnumSource(names = "NOT_SERVING", mode = EnumSource.Mode.EXCLUDE)
+    void reasonGivesItsFinding(Reason.Code reason) {
+        for (Fault fault : faults(reason)) {
+            Nodes nodes = new Nodes();
+            fault.change.accept(nodes);
+            assertThat(nodes.view().reasons()).extracting(Reason::code).contains(reason);
+            assertThat(new Findings(nodes.view()).all())
+                    .extracting(finding -> finding.code().name())
+                    .contains(nodes.up.isEmpty() ? "NO_ANSWER" : reason.name());
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("monitoring")
@@ -156,10 +171,6 @@ class HealthAlertsTest {
         for (Fault fault : faults(reason)) {
             Nodes nodes = new Nodes();
             fault.change.accept(nodes);
-            // No status shows NOT_SERVING. The command finds it by trying a read.
-            if (reason != Reason.Code.NOT_SERVING) {
-                assertThat(nodes.reasons()).contains(reason);
-            }
             check(nodes, "alertname=\"" + fault.alert + "\"", "[{value: 1}]");
         }
     }
@@ -168,7 +179,7 @@ class HealthAlertsTest {
     void healthyClusterIsSilent() throws IOException {
         Nodes nodes = new Nodes();
         nodes.follower.setDigestIndex(18_000).setStateDigest(5);
-        assertThat(nodes.reasons()).isEmpty();
+        assertThat(nodes.view().reasons()).isEmpty();
         // The free space comes from the machine that runs this test.
         check(nodes, "alertname!=\"RaftdDiskFillsUp\"", "[]");
     }
@@ -313,15 +324,13 @@ class HealthAlertsTest {
             return up;
         }
 
-        List<Reason.Code> reasons() {
+        ClusterView view() {
             List<Sighting> sightings = all.stream()
                     .map(node -> isUp(node)
                             ? Sighting.answered(node.getAddress(), node.build(), 0)
                             : Sighting.failed(node.getAddress(), "connection refused"))
                     .toList();
-            return ClusterView.of(sightings, 10_000).reasons().stream()
-                    .map(Reason::code)
-                    .toList();
+            return ClusterView.of(sightings, 10_000);
         }
     }
 }

@@ -43,7 +43,7 @@ final class Writer {
         idle = false;
         world.events().after(random.exponential(pause), () -> {
             if (!resting) {
-                put("load", bytes);
+                propose(put("load", bytes));
             }
             load(world.events().now() < RUSH ? pause : Math.max(pause, SimPlan.SECOND / 5), bytes);
         });
@@ -66,10 +66,14 @@ final class Writer {
     }
 
     boolean writes(String key, int bytes, long bound) {
+        return commits(put(key, bytes), bound);
+    }
+
+    boolean commits(Command command, long bound) {
         List<CapturedReply<StateMachine.Result>> attempts = new ArrayList<>();
         long end = world.events().now() + bound;
         while (world.events().now() < end) {
-            attempts.addAll(put(key, bytes));
+            attempts.addAll(propose(command));
             long retryAt = Math.min(end, world.events().now() + SimPlan.SECOND / 2);
             while (world.events().next(retryAt)) {
                 attempts.removeIf(attempt -> attempt.refusal() != null);
@@ -81,14 +85,17 @@ final class Writer {
         return false;
     }
 
-    private List<CapturedReply<StateMachine.Result>> put(String key, int bytes) {
+    private static Command put(String key, int bytes) {
+        return new Command.Put(key.getBytes(UTF_8), new byte[bytes]);
+    }
+
+    private List<CapturedReply<StateMachine.Result>> propose(Command command) {
         List<CapturedReply<StateMachine.Result>> replies = new ArrayList<>();
         for (SimNode node : world.nodes()) {
             if (node.status() != null && node.status().role() == Event.RoleName.LEADER) {
                 sequence++;
-                Proposal write = new Proposal(
-                        new SessionStamp(session, sequence, sequence, 0),
-                        new Command.Put(key.getBytes(UTF_8), new byte[bytes]));
+                Proposal write =
+                        new Proposal(new SessionStamp(session, sequence, sequence, 0), command);
                 CapturedReply<StateMachine.Result> reply = new CapturedReply<>();
                 if (node.offer(new Input.Propose(CommandCodec.encode(write), reply))) {
                     replies.add(reply);

@@ -97,6 +97,12 @@ final class ServerFixture {
     long slices;
     boolean inboxFull;
     boolean diskFull;
+    boolean diverged;
+    long diskStalledMs;
+    String snapshotDamage = "";
+    LostFiles lostFiles = LostFiles.NONE;
+    final TlsStatus.Builder tls =
+            TlsStatus.newBuilder().setValidUntilMs(Long.MAX_VALUE).setRenewByMs(Long.MAX_VALUE);
 
     @Nullable
     ReplicaId leader = N1;
@@ -115,6 +121,7 @@ final class ServerFixture {
 
     final List<Throwable> failures = new ArrayList<>();
     final ClientService service;
+    final StatusReport report;
     private final EmbeddedChannel loop = new EmbeddedChannel();
 
     /**
@@ -149,7 +156,7 @@ final class ServerFixture {
 
     ServerFixture(boolean takesFaults) {
         faults = takesFaults ? new RecordedFaults() : null;
-        StatusReport report = new StatusReport(
+        report = new StatusReport(
                 this::status,
                 new FixedGauges(),
                 housekeeping(),
@@ -242,7 +249,7 @@ final class ServerFixture {
                         new NodeStatus.SnapshotProgress(snapshot, 200, snapshot.bytes(), 50L),
                         null,
                         0,
-                        ""),
+                        snapshotDamage),
                 new NodeStatus.MachineStatus(
                         slices,
                         0xfeedL,
@@ -250,7 +257,7 @@ final class ServerFixture {
                         0xbeefL,
                         1234,
                         new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
-                new NodeStatus.Alarms(diskFull, false, 0, LostFiles.NONE, "a hint"),
+                new NodeStatus.Alarms(diskFull, diverged, diskStalledMs, lostFiles, "a hint"),
                 NodeStatus.PendingWork.NONE,
                 NodeStatus.Lifecycle.MANUAL);
     }
@@ -263,7 +270,7 @@ final class ServerFixture {
         return null;
     }
 
-    private static final class FixedGauges implements Gauges {
+    private final class FixedGauges implements Gauges {
         @Override
         public long uptimeMs() {
             return 90_000;
@@ -276,10 +283,7 @@ final class ServerFixture {
 
         @Override
         public TlsStatus tls() {
-            return TlsStatus.newBuilder()
-                    .setValidUntilMs(Long.MAX_VALUE)
-                    .setRenewByMs(Long.MAX_VALUE)
-                    .build();
+            return tls.build();
         }
 
         @Override

@@ -551,4 +551,29 @@ class OutageTest {
 
         assertThat(stories(journals.all())).isEmpty();
     }
+
+    @Test
+    void linkToAVoterThatTheCandidateHadNotHeardOfIsNotBlamed() {
+        List<String> grown = List.of("n1", "n2", "n3", "n4");
+        journals.event("n4", "config_changed", 1, "index", 9, "voters", grown);
+        leaderExits();
+        for (int round = 0; round < 2; round++) {
+            journals.pause(5000).event("n3", "prevote_requested", 2);
+        }
+        journals.silence("n4", 1, "n1", 10_000);
+        assertThat(stories(journals.all()))
+                .containsExactly("unknown | n1 was down | n2 did not answer | no end is recorded");
+    }
+
+    @Test
+    void crashIsNotDatedFromAPauseThatTheLeaderOutlived() {
+        journals.event("n3", "paused", 1, "pausedMs", 20_000).pause(500);
+        reports(true, null, "silent", "n2").pause(1000).silence("n3", 1, "n1", 1000);
+        journals.pause(11_000).event("n1", "started", 1);
+        elect("n3", "n1");
+        assertThat(stories(journals.all()))
+                .singleElement()
+                .asString()
+                .startsWith("12 s | n1 was down |");
+    }
 }

@@ -1,0 +1,35 @@
+package io.raftctl.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.house.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FindingCodeTest {
+    /** The findings that stand for reasons of {@code health} are produced beside their alerts. */
+    @Test
+    void everyOtherFindingIsNamedByAUnitTest() throws IOException {
+        Path root = Sources.ROOT.resolve("raftctl/src/test/java/io/raftctl");
+        StringBuilder tests = new StringBuilder();
+        for (String folder : List.of("diagnosis", "doctor")) {
+            try (Stream<Path> files = Files.list(root.resolve(folder))) {
+                for (Path file : files.toList()) {
+                    tests.append(Files.readString(file));
+                }
+            }
+        }
+        assertThat(FindingCode.values())
+                .filteredOn(code -> code.traits.reason == null)
+                .allMatch(
+                        code -> Pattern.compile("FindingCode\\." + code + "\\b")
+                                .matcher(tests)
+                                .find(),
+                        "has a test that produces it");
+    }
+}
