@@ -145,6 +145,7 @@ final class StartupCheck {
             return;
         }
         try (DiskFiles files = DiskFiles.openToRead(data)) {
+            DirectoryLayout.checkFinished(files.list(""));
             if (DataDirectory.isEmpty(files)) {
                 withoutCluster("data directory " + data + " is empty");
             } else {

@@ -140,6 +140,8 @@ public enum FindingCode {
             .next("status", "-o", "wide")),
     /** For want of room, no node keeps its log for as long as --keep-log asks. */
     REACH_SHORT(warning().dueTo(LOW_DISK)),
+    /** A node cannot archive, because its folders are on different file systems. */
+    ARCHIVE_APART(warning()),
     STORAGE_FAULT(warning()
             .dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK, SLOW_DISK)),
     VERSIONS_DIFFER(warning()),

@@ -7,17 +7,37 @@ import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /**
  * A check of {@code raftctl doctor} that finds a cluster which lacks the room to go back as far as
  * {@code --keep-log} asks. One node that reaches back is enough, and a node that is only young is
- * no fault.
+ * no fault. It also finds the nodes that cannot archive at all.
  */
 final class ArchiveCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
+        List<Finding> findings = new ArrayList<>(shortReach(facts));
+        List<String> apart = facts.members().stream()
+                .filter(member -> usage(member).getMountedApart())
+                .map(Answer::name)
+                .toList();
+        if (!apart.isEmpty()) {
+            findings.add(Finding.of(
+                            FindingCode.ARCHIVE_APART,
+                            apart,
+                            Phrases.and(apart) + " cannot move old files into the archive",
+                            Step.run("snapshot", "list"))
+                    .first(Step.of("put log, snapshots and archive on one file system,"
+                            + " or set --keep-log 0"))
+                    .explained("The files are deleted instead, so the past is soon out of reach."));
+        }
+        return findings;
+    }
+
+    private static List<Finding> shortReach(ClusterFacts facts) {
         List<Answer> cramped = facts.members().stream()
                 .filter(member -> usage(member).getLacksRoom())
                 .sorted(Comparator.comparingLong(member -> usage(member).getBaseIndex()))

@@ -78,11 +78,8 @@ public final class LogMaintenance implements Closeable {
     public static LogMaintenance open(Path directory, ByteMeters meters, boolean readOnly) {
         StoppedDirectory.checkIsDataDirectory(directory);
         try {
-            DiskFiles files = readOnly
-                    ? DiskFiles.openToRead(directory)
-                    : DiskFiles.open(directory, nanos -> {});
             return new LogMaintenance(
-                    directory, StoppedDirectory.metered(files, directory, meters));
+                    directory, StoppedDirectory.open(directory, meters, readOnly));
         } catch (StorageFailure e) {
             throw StoppedDirectory.inaccessible(directory, e);
         } catch (IOException e) {
@@ -179,6 +176,11 @@ public final class LogMaintenance implements Closeable {
             Objects.requireNonNull(planned, "no rebuild is planned").run(files);
             return true;
         });
+        try {
+            Directories.giveToOwner(directory);
+        } catch (IOException e) {
+            throw StoppedDirectory.failed(directory, e);
+        }
     }
 
     @Override

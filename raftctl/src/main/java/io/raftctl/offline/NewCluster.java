@@ -6,6 +6,7 @@ import io.raftd.kv.StateCodec;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.snapshot.SnapshotHeader;
@@ -53,7 +54,7 @@ public record NewCluster(String id, String disk) {
     }
 
     private static void checkEmpty(Path directory, DiskFiles files) throws IOException {
-        List<String> found = new ArrayList<>(RestoredCluster.contents(files));
+        List<String> found = new ArrayList<>(DirectoryLayout.contents(files));
         if (hasForeignLock(directory)) {
             found.add(DiskFiles.LOCK);
         }
@@ -96,9 +97,14 @@ public record NewCluster(String id, String disk) {
             try (DiskFiles files = DiskFiles.open(directory, nanos -> {})) {
                 checkEmpty(directory, files);
                 try {
-                    return write(file, verified, bump, files, node, address);
+                    NewCluster created = write(file, verified, bump, files, node, address);
+                    Directories.giveToOwner(directory);
+                    return created;
                 } catch (IOException | RuntimeException e) {
-                    cleanUp(directory, made);
+                    RestoredCluster.erase(files);
+                    if (made) {
+                        Directories.remove(directory);
+                    }
                     throw e;
                 }
             }
@@ -133,15 +139,6 @@ public record NewCluster(String id, String disk) {
                 out);
         if (!passes.get(0).end().digest().equals(verified.checksum())) {
             throw file.modified();
-        }
-    }
-
-    private static void cleanUp(Path directory, boolean made) throws IOException {
-        for (String name : List.of("snapshots", "log", "hardstate", "identity.tmp", "identity")) {
-            Directories.remove(directory.resolve(name));
-        }
-        if (made) {
-            Directories.remove(directory);
         }
     }
 }

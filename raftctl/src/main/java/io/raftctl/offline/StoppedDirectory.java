@@ -4,6 +4,8 @@ import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.storage.Identity;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.text.Advice;
@@ -25,15 +27,32 @@ public final class StoppedDirectory {
 
     private StoppedDirectory() {}
 
-    /** Fails unless the directory has an identity file or a log. */
+    /** Fails unless the directory has an identity file or a log, and no unfinished recovery. */
     public static void checkIsDataDirectory(Path directory) {
         if (Files.isDirectory(directory) && !Files.isExecutable(directory)) {
             throw failed(directory, new AccessDeniedException(directory.toString()));
         }
-        if (!Files.exists(directory.resolve("identity"))
-                && !Files.exists(directory.resolve("log"))) {
+        if (!Files.isDirectory(directory) || !translated(directory, () -> hasData(directory))) {
             throw notDataDirectory(directory);
         }
+    }
+
+    private static boolean hasData(Path directory) throws IOException {
+        try (DiskFiles files = DiskFiles.openUnlocked(directory)) {
+            List<String> names = files.list("");
+            DirectoryLayout.checkFinished(names);
+            return names.contains(Identity.FILE)
+                    || Files.isDirectory(directory.resolve(DirectoryLayout.LOG))
+                            && !files.list(DirectoryLayout.LOG).isEmpty();
+        }
+    }
+
+    /** Opens and locks an existing directory, and shows how much of it has been read. */
+    public static DiskFiles open(Path directory, ByteMeters meters, boolean readOnly)
+            throws IOException {
+        DiskFiles files =
+                readOnly ? DiskFiles.openToRead(directory) : DiskFiles.open(directory, nanos -> {});
+        return metered(files, directory, meters);
     }
 
     /** Opens a directory read-only, and shows how much of it has been read. */

@@ -41,8 +41,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
                 + (createsCluster()
                         ? " starts a new cluster alone, with its log up to index " + last().index()
                         : " needs an empty directory to join the new cluster of " + chosen.node()));
-        lines.add("Its old data " + (recovery.action() == Action.FINISH ? "is in " : "moves to ")
-                + recovery.backup() + "; nothing is deleted");
+        lines.add("Its old data moves to " + recovery.backup() + "; nothing is deleted");
         if (createsCluster() && chosen.damaged() && plan.mayHaveLost()) {
             lines.add(chosen.node() + " is damaged: acknowledged writes after index "
                     + last().index() + " may be lost");

@@ -5,15 +5,18 @@ import io.raftctl.offline.Directories;
 import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftctl.recover.Survivor.Position;
-import io.raftd.files.AtomicFile;
 import io.raftd.files.ByteMeters;
+import io.raftd.files.FileProblem;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.offline.DirectoryReset;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.offline.StartPreview;
@@ -23,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,18 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The plan chooses the surviving node from which a new cluster starts.
  *
- * <p>For the chosen survivor, this class creates the new cluster's directory next to the old
- * directory. It then moves the old directory to a backup path and puts the new directory in its
- * place. For any other survivor, only the move to the backup path happens. No old data is deleted.
- * If the command crashes, a second run continues from the state that it finds:
- *
- * <pre>
- *   DIR            DIR.new-1f6e0c4d    DIR.parent-7c9e6679    a second run
- *   old data       -                   -                      does all steps
- *   old data       incomplete          -                      starts over
- *   -              new cluster         old data               does the last move
- *   new cluster    -                   old data               changes nothing
- * </pre>
+ * <p>Each survivor's data moves into a folder of its directory ({@link DirectoryReset}). The chosen
+ * survivor then gets the files of the new cluster. After a crash, a second run finishes the work.
  *
  * <p>The directory is locked while this object is open, so its node cannot start.
  */
@@ -73,6 +65,10 @@ final class RecoverApply implements AutoCloseable {
             SurveyedNode chosen,
             String address,
             List<SurveyedNode> others) {
+        String oldFolder() {
+            return DirectoryLayout.OLD + parent.substring(0, 8);
+        }
+
         @Nullable
         SurveyedNode survivor(Identity identity) {
             return Stream.concat(Stream.of(chosen), others.stream())
@@ -87,12 +83,9 @@ final class RecoverApply implements AutoCloseable {
     enum Action {
         /** Create the new cluster from the chosen survivor's directory. */
         FOUND,
-        /**
-         * Move the new cluster's directory into place. An earlier run built that directory, but was
-         * interrupted before this last move.
-         */
+        /** Create the new cluster, after an earlier run was interrupted. */
         FINISH,
-        /** Rename this directory as a backup, because another survivor was chosen. */
+        /** Only move the old data aside, because another survivor was chosen. */
         LEAVE,
         /** Do nothing, because the plan has already been applied. */
         NOTHING
@@ -100,19 +93,20 @@ final class RecoverApply implements AutoCloseable {
 
     private final Instructions instructions;
     private final Path dataDir;
-    private final Path staging;
-    private final Path backup;
-    private @Nullable DataFiles files;
+    private final DiskFiles files;
+    private final DirectoryReset reset;
+    private final ByteMeters meters;
     private @Nullable OfflineReplica replica;
     private Action action = Action.NOTHING;
     private String node;
 
-    private RecoverApply(Instructions instructions, Path dataDir) {
+    private RecoverApply(
+            Instructions instructions, Path dataDir, DiskFiles files, ByteMeters meters) {
         this.instructions = instructions;
         this.dataDir = dataDir;
-        this.staging = Directories.sibling(dataDir, ".new-" + instructions.cluster.substring(0, 8));
-        this.backup =
-                Directories.sibling(dataDir, ".parent-" + instructions.parent.substring(0, 8));
+        this.files = files;
+        this.reset = new DirectoryReset(files, instructions.oldFolder());
+        this.meters = meters;
         this.node = instructions.chosen.node;
     }
 
@@ -123,11 +117,19 @@ final class RecoverApply implements AutoCloseable {
      * @throws DirectoryException if the directory is missing, is in use, is not in the plan, or has
      *     changed since the survey
      */
-    static RecoverApply open(Instructions instructions, Path directory, ByteMeters meters) {
+    static RecoverApply open(
+            Instructions instructions, Path directory, ByteMeters meters, boolean readOnly) {
+        // Locking creates files, which a mistyped directory must not get.
+        if (!Files.exists(directory.resolve(Identity.FILE))
+                && !Files.exists(directory.resolve(instructions.oldFolder()))) {
+            StoppedDirectory.checkIsDataDirectory(directory);
+        }
         return StoppedDirectory.translated(directory, () -> {
-            RecoverApply recovery = new RecoverApply(instructions, Directories.realPath(directory));
+            Path real = directory.toRealPath();
+            RecoverApply recovery = new RecoverApply(
+                    instructions, real, StoppedDirectory.open(real, meters, readOnly), meters);
             try {
-                recovery.inspect(meters);
+                recovery.inspect();
                 return recovery;
             } catch (IOException | RuntimeException e) {
                 recovery.close();
@@ -136,23 +138,51 @@ final class RecoverApply implements AutoCloseable {
         });
     }
 
-    private void inspect(ByteMeters meters) throws IOException {
-        if (!Directories.isOccupied(dataDir)) {
-            inspectSiblings();
+    private void inspect() throws IOException {
+        if (reset.isUnfinished()) {
+            SurveyedNode survivor =
+                    survivor(reset.hasMoved() ? movedIdentity() : Identity.read(files));
+            action = survivor.equals(instructions.chosen) ? Action.FINISH : Action.LEAVE;
             return;
         }
-        files = StoppedDirectory.openToRead(dataDir, meters);
+        DirectoryLayout.checkFinished(files.list(""));
         Identity identity = Identity.read(files);
+        if (identity == null && reset.hasMoved()) {
+            if (survivor(movedIdentity()).equals(instructions.chosen)) {
+                throw new DirectoryException(
+                        ErrorCode.NOT_FOUND,
+                        dataDir + " has no node; its old data is in " + backup(),
+                        "move the old data back, then run this command again");
+            }
+        } else if (identity != null && isApplied(identity)) {
+            node = identity.node();
+        } else {
+            SurveyedNode survivor = survivor(identity);
+            replica = checkUnchanged(survivor, OfflineReplica.read(StartPreview.of(files)));
+            action = survivor.equals(instructions.chosen) ? Action.FOUND : Action.LEAVE;
+            if (!files.list(reset.folder()).isEmpty()) {
+                throw new DirectoryException(
+                        ErrorCode.REFUSED,
+                        "cannot move the old data: " + backup() + " exists",
+                        "rename it to " + reset.folder() + ".1, then run this command again");
+            }
+        }
+    }
+
+    /** Returns whether the node belongs to the new cluster, or waits to join it. */
+    private boolean isApplied(Identity identity) {
+        return identity.cluster() == null
+                ? instructions.others.stream().anyMatch(other -> other.node.equals(identity.node()))
+                : identity.cluster().toString().equals(instructions.cluster);
+    }
+
+    /** Finds the owner of the old data in the plan, and notes its id. */
+    private SurveyedNode survivor(@Nullable Identity identity) {
         if (identity == null) {
             throw StoppedDirectory.notDataDirectory(dataDir);
         }
         node = identity.node();
         String cluster = String.valueOf(identity.cluster());
-        boolean waitsToJoin = identity.cluster() == null
-                && instructions.others.stream().anyMatch(other -> other.node.equals(node));
-        if (cluster.equals(instructions.cluster) || waitsToJoin) {
-            return;
-        }
         SurveyedNode survivor = instructions.survivor(identity);
         if (survivor == null || !cluster.equals(instructions.parent)) {
             throw new DirectoryException(
@@ -162,51 +192,13 @@ final class RecoverApply implements AutoCloseable {
                             + (identity.cluster() == null ? "" : " of cluster " + cluster)),
                     "check --data-dir, or survey this node too and plan again");
         }
-        files = StartPreview.of(files);
-        replica = checkUnchanged(survivor, OfflineReplica.read(files));
-        action = survivor.equals(instructions.chosen) ? Action.FOUND : Action.LEAVE;
-        if (Directories.isOccupied(backup)) {
-            throw new DirectoryException(
-                    ErrorCode.REFUSED,
-                    "cannot move the old data: " + backup + " exists",
-                    "rename it, then run this command again");
-        }
+        return survivor;
     }
 
-    /**
-     * Handles a missing data directory. An earlier run may have moved it to the backup path. In
-     * that case, the chosen survivor still needs {@link Action#FINISH}, and any other survivor is
-     * done.
-     */
-    private void inspectSiblings() {
-        Identity old = identity(backup);
-        SurveyedNode survivor = old == null ? null : instructions.survivor(old);
-        if (survivor == null) {
-            throw StoppedDirectory.notDataDirectory(dataDir);
+    private @Nullable Identity movedIdentity() throws IOException {
+        try (DiskFiles moved = DiskFiles.openToRead(backup())) {
+            return Identity.read(moved);
         }
-        node = survivor.node;
-        if (survivor.equals(instructions.chosen)) {
-            Identity staged = identity(staging);
-            if (staged == null || !instructions.cluster.equals(String.valueOf(staged.cluster()))) {
-                throw new DirectoryException(
-                        ErrorCode.NOT_FOUND,
-                        dataDir + " is missing or empty; its old data is in " + backup,
-                        "move the old data back, then run this command again");
-            }
-            action = Action.FINISH;
-        }
-    }
-
-    private static @Nullable Identity identity(Path directory) {
-        if (!Files.isDirectory(directory)) {
-            return null;
-        }
-        Optional<Identity> identity = StoppedDirectory.translated(directory, () -> {
-            try (DiskFiles files = DiskFiles.openToRead(directory)) {
-                return Optional.ofNullable(Identity.read(files));
-            }
-        });
-        return identity.orElse(null);
     }
 
     /**
@@ -253,71 +245,67 @@ final class RecoverApply implements AutoCloseable {
         return dataDir;
     }
 
-    /** Returns the path at which the old directory is kept. */
+    /** Returns the folder in which the old data is kept. */
     Path backup() {
-        return backup;
+        return dataDir.resolve(reset.folder());
     }
 
     /**
-     * Performs the action durably. A failure before the first move leaves the directory unchanged.
+     * Performs the action durably. A log that cannot be replayed leaves the directory unchanged.
      */
     void execute() {
         StoppedDirectory.translated(dataDir, () -> {
-            switch (action) {
-                case FOUND -> {
-                    Directories.checkMovable(dataDir);
-                    create();
-                }
-                case FINISH -> AtomicFile.move(staging, dataDir);
-                case LEAVE -> {
-                    Directories.checkMovable(dataDir);
-                    AtomicFile.move(dataDir, backup);
-                }
-                case NOTHING -> {}
-            }
+            replace(action == Action.FOUND ? replayed(StartPreview.of(files)) : null);
             return action;
         });
     }
 
-    /**
-     * Creates the new directory and moves it into place. The new directory stays locked during this
-     * work, so that a concurrent run cannot use it.
-     */
-    private void create() throws IOException {
-        try (DiskFiles into = DiskFiles.open(staging, nanos -> {})) {
-            try {
-                for (String left : RestoredCluster.contents(into)) {
-                    Directories.remove(staging.resolve(left));
-                }
-                create(into);
-                Directories.copyOwnership(dataDir, staging);
-                AtomicFile.move(dataDir, backup);
-            } catch (IOException | RuntimeException e) {
-                if (Directories.isOccupied(dataDir)) {
-                    Directories.remove(staging);
-                }
-                throw e;
+    private void replace(@Nullable StateMachine replayed) {
+        try {
+            reset.begin();
+            if (action != Action.LEAVE) {
+                create(replayed == null ? replayMoved() : replayed);
             }
-            AtomicFile.move(staging, dataDir);
+            Directories.giveToOwner(dataDir);
+            reset.finish();
+        } catch (IOException e) {
+            throw stopped(FileProblem.reason(dataDir, e));
+        } catch (StorageFailure e) {
+            throw stopped(e.advice().problem());
         }
     }
 
-    private void create(DiskFiles into) throws IOException {
-        OfflineReplica old = Objects.requireNonNull(replica);
-        StateMachine machine = ((KeyValueStore) replayed(old)).forNewCluster();
+    private DirectoryException stopped(String cause) {
+        return new DirectoryException(
+                ErrorCode.FAILED,
+                "the recovery of " + dataDir + " stopped; no old data is lost",
+                List.of(cause),
+                "remove the cause, and run this command again");
+    }
+
+    private StateMachine replayMoved() throws IOException {
+        try (DiskFiles moved = StoppedDirectory.openToRead(backup(), meters)) {
+            DataFiles old = StartPreview.of(moved);
+            replica = checkUnchanged(instructions.chosen, OfflineReplica.read(old));
+            return replayed(old);
+        }
+    }
+
+    private void create(StateMachine machine) throws IOException {
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         RestoredCluster restored = new RestoredCluster(
                 self,
                 instructions.address,
                 UUID.fromString(instructions.cluster),
                 UUID.fromString(instructions.parent),
-                Objects.requireNonNull(old.end()));
-        restored.write(into, machine.view(), UUID::randomUUID);
+                Objects.requireNonNull(Objects.requireNonNull(replica).end()));
+        restored.write(files, machine.view(), UUID::randomUUID);
     }
 
-    private StateMachine replayed(OfflineReplica old) {
+    private StateMachine replayed(DataFiles old) {
         try {
-            return old.replay(Objects.requireNonNull(files), new KeyValueStore());
+            StateMachine state = Objects.requireNonNull(replica).replay(old, new KeyValueStore());
+            return ((KeyValueStore) state).forNewCluster();
         } catch (IllegalStateException e) {
             throw new DamageException(
                     "cannot replay the log in " + dataDir,
@@ -329,12 +317,9 @@ final class RecoverApply implements AutoCloseable {
 
     @Override
     public void close() {
-        DataFiles open = files;
-        if (open != null) {
-            StoppedDirectory.translated(dataDir, () -> {
-                open.close();
-                return dataDir;
-            });
-        }
+        StoppedDirectory.translated(dataDir, () -> {
+            files.close();
+            return dataDir;
+        });
     }
 }

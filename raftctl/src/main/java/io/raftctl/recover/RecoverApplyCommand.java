@@ -30,7 +30,7 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
                         + " every other survivor. The command asks for confirmation.",
                 "The chosen node keeps its keys and becomes the only voter of a new cluster.",
                 "The other survivors can then join that cluster.",
-                "The command keeps each node's old data directory under a new name, and"
+                "The command keeps each node's old data in a folder inside DIR, and"
                         + " deletes nothing.",
                 "If the command is interrupted, run it again to continue.",
                 "It prints 'unchanged' if the plan has been applied already.",
@@ -56,8 +56,8 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         PlanFile plan = PlanFile.read(new InputFile(file, globals().console().in()));
-        try (RecoverApply recovery =
-                RecoverApply.open(plan.instructions(), directory, globals().delayedProgress())) {
+        try (RecoverApply recovery = RecoverApply.open(
+                plan.instructions(), directory, globals().delayedProgress(), dryRun)) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.action() != Action.NOTHING) {
                 globals()

@@ -31,7 +31,14 @@ final class ExampleSandbox implements AutoCloseable {
      */
     private final String portPrefix = String.valueOf(LoopbackPorts.free(19).get(9) / 10);
 
-    ExampleSandbox(Path home) throws IOException {
+    private final List<String> wrapper;
+
+    /**
+     * {@code wrapper} is a command that prepares the working directory, and runs its last
+     * arguments.
+     */
+    ExampleSandbox(Path home, String... wrapper) throws IOException {
+        this.wrapper = List.of(wrapper);
         this.home = home.toRealPath();
     }
 
@@ -46,7 +53,7 @@ final class ExampleSandbox implements AutoCloseable {
     void verify(List<ConsoleExample> examples) throws IOException {
         Path results = Files.createTempDirectory(home, "results");
         Process shell = start(Files.writeString(results.resolve("script"), script(examples)));
-        if (!Subprocess.exits(shell, Duration.ofMinutes(4))) {
+        if (!Subprocess.exits(shell, Duration.ofMinutes(4).plusSeconds(3L * examples.size()))) {
             Subprocess.kill(shell);
         }
         List<String> differences = new ArrayList<>();
@@ -98,7 +105,9 @@ final class ExampleSandbox implements AutoCloseable {
         for (String name : List.of("raftctl", "raftd", "completions", "man")) {
             Files.createSymbolicLink(directory.resolve(name), Sources.ROOT.resolve(name));
         }
-        return Subprocess.of("bash", script.toString())
+        List<String> command = new ArrayList<>(wrapper);
+        command.addAll(List.of("bash", script.toString()));
+        return Subprocess.of(command)
                 .in(directory)
                 .noInput()
                 .mergeErrors()

@@ -53,4 +53,11 @@ class ArchiveCheckTest {
         assertThat(String.join("\n", Steps.labelled(finding.steps())))
                 .contains("n2 reaches back 5h now", "may have 1 GiB", "free disk space on n2");
     }
+
+    @Test
+    void namesANodeWhoseArchiveIsOnAnotherDisk() {
+        fixture.node(
+                "n2", status -> status.setArchive(ArchiveUsage.newBuilder().setMountedApart(true)));
+        assertThat(fixture.finding(FindingCode.ARCHIVE_APART).nodes()).containsExactly("n2");
+    }
 }

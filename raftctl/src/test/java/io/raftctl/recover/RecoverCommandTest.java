@@ -13,6 +13,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,17 +84,11 @@ class RecoverCommandTest {
         return run(words.toArray());
     }
 
-    private Path sibling(Path directory, String infix) throws IOException {
-        try (Stream<Path> files = Files.list(dir)) {
-            return files.filter(file -> file.getFileName()
-                            .toString()
-                            .startsWith(directory.getFileName() + infix))
-                    .findFirst()
-                    .orElseThrow();
-        }
+    private Path old() {
+        return n1.resolve("old-" + SampleCluster.ID.substring(0, 8));
     }
 
-    /** Returns a hash of each file under a directory, by relative path. */
+    /** Returns a hash of each file under a directory except the locks, by relative path. */
     private static Map<String, Integer> content(Path directory) throws IOException {
         Map<String, Integer> content = new TreeMap<>();
         try (Stream<Path> files = Files.walk(directory)) {
@@ -103,6 +98,7 @@ class RecoverCommandTest {
                         Arrays.hashCode(Files.readAllBytes(file)));
             }
         }
+        content.keySet().removeAll(List.of("lock", ".raftd"));
         return content;
     }
 
@@ -226,7 +222,7 @@ class RecoverCommandTest {
         Map<String, Integer> before = content(n1);
         Result applied = apply(plan, n1, "--yes");
         assertThat(applied.exit()).as("%s", applied).isZero();
-        assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
+        assertThat(content(old())).isEqualTo(before);
         assertNewCluster(plan, intact);
     }
 
@@ -345,7 +341,7 @@ class RecoverCommandTest {
                         "  next: raftd --id n1 --listen 127.0.0.1:7001 --data " + n1,
                         "  raftd --id n2 --listen 127.0.0.1:7002 --data DIR --join 127.0.0.1:7001",
                         "  raftctl -e 127.0.0.1:7001 member add n2 127.0.0.1:7002");
-        assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
+        assertThat(content(old())).isEqualTo(before);
         assertNewCluster(plan, 40);
         JsonObject survey = run("recover", "survey", "--data-dir", n1).json();
         assertThat(survey.getAsJsonObject("parent").get("clusterId").getAsString())
@@ -356,7 +352,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void directoryOfOtherSurvivorIsRenamed() throws IOException {
+    void directoryOfOtherSurvivorIsEmptied() throws IOException {
         flip(n1.resolve("log/00000000000000000001.log"), 4096 + 600);
         Path plan = dir.resolve("plan");
         succeed("recover", "plan", survey(n1), survey(n2), "-o", plan);
@@ -366,8 +362,9 @@ class RecoverCommandTest {
         assertThat(result.out())
                 .contains(
                         "Moved the old data of n1 to ", "--data " + n1 + " --join 127.0.0.1:7002");
-        assertThat(n1).doesNotExist();
-        assertThat(content(sibling(n1, ".parent-"))).isEqualTo(before);
+        assertThat(DirectoryLayout.foreign(n1)).isEmpty();
+        assertThat(run("log", "verify", "--data-dir", n1).exit()).isEqualTo(7);
+        assertThat(content(old())).isEqualTo(before);
         assertThat(apply(plan, n1, "--yes").out()).isEqualTo("unchanged\n");
         try (DataDirectory waiting = SampleCluster.open(n1, "n1").storage()) {
             waiting.idle();
@@ -426,7 +423,7 @@ class RecoverCommandTest {
     @Test
     void refusesWhenBackupPathIsOccupied() throws IOException {
         Path plan = plan();
-        Path taken = dir.resolve("n1.parent-" + SampleCluster.ID.substring(0, 8));
+        Path taken = old();
         Files.createDirectory(taken);
         Files.writeString(taken.resolve("mine"), "x");
         Map<String, Integer> before = content(dir);
@@ -434,51 +431,50 @@ class RecoverCommandTest {
         assertThat(content(dir)).isEqualTo(before);
     }
 
-    /**
-     * {@code recover apply} writes a new data directory, renames the old directory, and renames the
-     * new directory into place. The test simulates two crashes: first between the renames, and then
-     * while the new directory is being written.
-     */
+    /** A directory in the place of a temporary file stops the first run just before its end. */
     @Test
-    void secondRunResumesAfterCrash() throws IOException {
+    void secondRunFinishesWhatNoOtherVerbAccepts() throws IOException {
         Path plan = plan();
-        assertThat(apply(plan, n1, "--yes").exit()).isZero();
-        Path old = sibling(n1, ".parent-");
-        Path fresh = dir.resolve("n1.new-" + cluster(plan).substring(0, 8));
-        Files.move(n1, fresh);
-        assertThat(apply(plan, n1, "--dry-run", "-o", "json")
-                        .json()
-                        .get("action")
-                        .getAsString())
+        Map<String, Integer> before = content(n1);
+        Files.createDirectory(n1.resolve("identity.tmp"));
+        Result failed = apply(plan, n1, "--yes");
+        assertThat(failed.exit()).isEqualTo(1);
+        assertThat(failed.err()).contains("identity.tmp", "run this command again");
+        for (Result other : List.of(
+                run("recover", "survey", "--data-dir", n1),
+                run("log", "rebuild", "--data-dir", n1, "--yes"),
+                run("snapshot", "save", dir.resolve("b"), "--data-dir", n1))) {
+            assertThat(other.exit()).isEqualTo(6);
+            assertThat(other.err()).contains("raftctl recover apply PLAN --data-dir " + n1);
+        }
+        assertThat(apply(plan, n1, "--yes", "-o", "json").json().get("action").getAsString())
                 .isEqualTo("finish");
-        Result finished = apply(plan, n1, "--yes");
-        assertThat(finished.exit()).as("%s", finished).isZero();
-        assertThat(fresh).doesNotExist();
+        assertThat(content(old())).isEqualTo(before);
         assertNewCluster(plan, 40);
-        Files.move(n1, fresh);
-        Files.delete(fresh.resolve("identity"));
-        Files.move(old, n1);
-        Result restarted = apply(plan, n1, "--yes");
-        assertThat(restarted.exit()).as("%s", restarted).isZero();
-        assertThat(fresh).doesNotExist();
-        assertNewCluster(plan, 40);
-        assertThat(apply(plan, n1, "--yes").out()).isEqualTo("unchanged\n");
     }
 
     @Test
-    void refusesConcurrentRun() throws IOException {
+    void secondRunMovesTheRest() throws IOException {
         Path plan = plan();
-        Path fresh = dir.resolve("n1.new-" + cluster(plan).substring(0, 8));
         Map<String, Integer> before = content(n1);
-        try (DiskFiles other = DiskFiles.open(fresh, nanos -> {})) {
-            other.create("snapshots");
-            Result result = apply(plan, n1, "--yes");
-            assertThat(result.exit()).isEqualTo(6);
-            assertThat(result.err()).contains("uses " + fresh);
-            assertThat(other.list("")).containsExactly("lock", "snapshots");
-        }
-        assertThat(content(n1)).isEqualTo(before);
+        Files.createFile(Path.of(old() + ".unfinished"));
+        Files.move(n1.resolve("hardstate"), Files.createDirectory(old()).resolve("hardstate"));
         assertThat(apply(plan, n1, "--yes").exit()).isZero();
+        assertThat(content(old())).isEqualTo(before);
+        assertNewCluster(plan, 40);
+    }
+
+    @Test
+    void leavesTheParentAndLinksAndOtherFilesAlone() throws IOException {
+        Path plan = Files.move(plan(), n1.resolve("plan"));
+        Files.createDirectory(n1.resolve("lost+found"));
+        Files.createSymbolicLink(
+                n1.resolve("log"), Files.move(n1.resolve("log"), dir.resolve("fast")));
+        List<String> neighbours = DirectoryLayout.names(dir);
+        assertThat(apply(plan, n1, "--yes").exit()).isZero();
+        assertThat(DirectoryLayout.names(dir)).isEqualTo(neighbours);
+        assertThat(n1.resolve("log")).isSymbolicLink();
+        assertThat(n1.resolve("lost+found")).exists();
         assertNewCluster(plan, 40);
     }
 
@@ -501,7 +497,11 @@ class RecoverCommandTest {
             UserPrincipal nobody = n1.getFileSystem()
                     .getUserPrincipalLookupService()
                     .lookupPrincipalByName("nobody");
-            Files.setOwner(n1, nobody);
+            try (Stream<Path> files = Files.walk(n1)) {
+                for (Path file : files.toList()) {
+                    Files.setOwner(file, nobody);
+                }
+            }
         }
         UserPrincipal owner = Files.getOwner(n1);
         assertThat(apply(plan, n1, "--yes").exit()).isZero();

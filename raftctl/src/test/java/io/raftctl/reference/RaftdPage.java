@@ -159,7 +159,7 @@ final class RaftdPage {
         page.section("FILES")
                 .paragraph("DIR is the data directory. At each start, raftd makes it "
                         + "accessible only to its owner. A new directory must be empty, "
-                        + "except for `lost+found` and `raftd.log`.")
+                        + "except for `lost+found`, `old-*` and `raftd.log`.")
                 .paragraph("Use local disks only. A network file system can lose file locks. "
                         + "Two processes could then use the same directory and vote as the "
                         + "same node.")

@@ -2,6 +2,7 @@ package io.raftd.assembly;
 
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,7 @@ final class MemberLimitsFile {
     private final Map<UUID, Long> limits = new TreeMap<>();
 
     MemberLimitsFile(DataFiles directory, Executor background) {
-        file = new HiddenFile(directory, ".member-limits");
+        file = new HiddenFile(directory, DirectoryLayout.MEMBER_LIMITS);
         this.background = background;
         try {
             for (String line :

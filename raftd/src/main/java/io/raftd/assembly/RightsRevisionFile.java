@@ -1,6 +1,7 @@
 package io.raftd.assembly;
 
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -18,7 +19,7 @@ final class RightsRevisionFile {
     private final Executor background;
 
     RightsRevisionFile(DataFiles directory, Executor background) {
-        file = new HiddenFile(directory, ".rights-revision");
+        file = new HiddenFile(directory, DirectoryLayout.RIGHTS_REVISION);
         this.background = background;
     }
 

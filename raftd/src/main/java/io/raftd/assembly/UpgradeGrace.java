@@ -4,6 +4,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class UpgradeGrace {
     private static final Logger log = LoggerFactory.getLogger(UpgradeGrace.class);
 
-    private static final String ENDED = ".state-limited";
+    private static final String ENDED = DirectoryLayout.STATE_LIMITED;
 
     private final DataFiles directory;
     private final Executor background;

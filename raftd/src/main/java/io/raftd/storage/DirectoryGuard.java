@@ -20,7 +20,6 @@ import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -151,13 +150,11 @@ final class DirectoryGuard {
         return strays;
     }
 
-    /**
-     * Moves copies of segments away, or deletes them if the disk is full or the log has its own.
-     */
+    /** Moves copies of segments away, or deletes them if the disk is full. */
     private List<String> setAside(List<String> strays) throws IOException {
         try {
             DamagedFiles.setAside(files, strays);
-        } catch (DataFiles.NoSpaceException | AtomicMoveNotSupportedException notMoved) {
+        } catch (DataFiles.NoSpaceException notMoved) {
             strays.forEach(file -> LogReplacement.delete(disk, file));
         }
         return strays;

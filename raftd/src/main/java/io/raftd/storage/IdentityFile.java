@@ -55,6 +55,7 @@ public final class IdentityFile implements FormatGuard {
      */
     static Identity identify(FailStopFiles disk, String node, Supplier<UUID> uuids) {
         List<String> names = disk.list(ROOT);
+        DirectoryLayout.checkFinished(names);
         if (!names.contains(Identity.FILE)) {
             if (!isNew(disk)) {
                 String reason = "missing, although a log, a hardstate or a snapshot exists";

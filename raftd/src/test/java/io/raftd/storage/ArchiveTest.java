@@ -13,8 +13,11 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
+import io.raftd.sim.files.CrashableFiles;
+import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.file.DiskSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the archive on a real directory that has been through two compactions. */
 class ArchiveTest {
@@ -246,5 +251,18 @@ class ArchiveTest {
         storage.compact(last(more).index() + 1);
         assertThat(data.resolve("log").toFile().list()).hasSize(1);
         assertThat(data.resolve("snapshots").toFile().list()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log", "snapshots", "archive", "history"})
+    void reportsAFolderFromWhichNothingCanBeArchived(String mounted) throws IOException {
+        CrashableFiles files = new TestDirectory().files;
+        files.mount(mounted);
+        for (Retention kept : List.of(Retention.NONE, new Retention(Duration.ofDays(1), 1 << 20))) {
+            Archive apart = new ArchiveDirectory(files, kept, new DiskSurvey(), () -> false);
+            apart.prune(0);
+            assertThat(apart.usage().mountedApart())
+                    .isEqualTo(kept.isOn() && !mounted.equals("history"));
+        }
     }
 }

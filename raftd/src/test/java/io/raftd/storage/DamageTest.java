@@ -72,7 +72,7 @@ class DamageTest {
      */
     private String expectedAdvice(String file) {
         if (!file.startsWith("log/")) {
-            return "; next: move the data directory away, start the node, then:"
+            return "; next: move all files out of the data directory, start the node, then:"
                     + " raftctl member replace ID ID; never restore";
         }
         return "; next: raftctl log rebuild --data-dir DIR; "

@@ -179,7 +179,7 @@ class RestoredClusterTest {
         int before = taken.files.operations();
         assertThatThrownBy(() -> restoreInto(taken.files))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("not empty: hardstate, identity, log, snapshots");
+                .hasMessage("not empty: hardstate, identity, log");
         assertThat(taken.files.operations()).isEqualTo(before);
         CrashableFiles locked = new CrashableFiles();
         locked.put("lock", new byte[0]);

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a node whose newest snapshot is damaged gets back to an older state and its log. */
 class SnapshotFallbackTest {
@@ -101,6 +103,13 @@ class SnapshotFallbackTest {
             fallBack(after);
             assertStartsFrom(31, after);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log", "snapshots", "archive"})
+    void worksWithAFolderOnAnotherDisk(String folder) throws IOException {
+        files.mount(folder);
+        crashAtAnyStepLosesNothing();
     }
 
     @Test

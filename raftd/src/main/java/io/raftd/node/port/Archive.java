@@ -46,6 +46,8 @@ public interface Archive {
      * @param diskLimits whether that is due to the free space, and not to the size limit
      * @param lacksRoom whether the reach is below {@code wantedMs} for want of room, or will be
      *     after the next snapshot
+     * @param mountedApart whether the log or the snapshots are on another file system than the
+     *     archive, so that their files are deleted instead
      */
     record Usage(
             long baseIndex,
@@ -54,7 +56,13 @@ public interface Archive {
             long bytes,
             long roomBytes,
             boolean diskLimits,
-            boolean lacksRoom) {}
+            boolean lacksRoom,
+            boolean mountedApart) {
+        public Usage withMountedApart(boolean apart) {
+            return new Usage(
+                    baseIndex, reachMs, wantedMs, bytes, roomBytes, diskLimits, lacksRoom, apart);
+        }
+    }
 
     /** Returns the reach, given the last index that is both committed and durable. */
     Reach reach(long committed) throws IOException;

@@ -73,6 +73,11 @@ public final class ArchiveRequests {
 
     private static void warnOfShortage(
             Archive.@Nullable Usage before, Archive.@Nullable Usage now) {
+        if (now != null && now.mountedApart() && before == null) {
+            log.warn(Advice.join(
+                    "old files are deleted, because the archive is on another file system",
+                    "put log, snapshots and archive on one file system, or set --keep-log 0"));
+        }
         if (now != null && now.lacksRoom() && (before == null || !before.lacksRoom())) {
             log.warn(Advice.join(
                     "the archive has room for " + Phrases.size(now.roomBytes())

@@ -410,7 +410,8 @@ public final class StatusReport {
                     .setBytes(archive.bytes())
                     .setRoomBytes(archive.roomBytes())
                     .setDiskLimits(archive.diskLimits())
-                    .setLacksRoom(archive.lacksRoom());
+                    .setLacksRoom(archive.lacksRoom())
+                    .setMountedApart(archive.mountedApart());
         }
         Long fsyncP99Us = gauges.fsyncP99Us();
         if (fsyncP99Us != null) {

@@ -1,6 +1,7 @@
 package io.raftd.server.housekeeping;
 
 import io.raftd.protocol.wire.Status;
+import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public final class BackupTime {
     private long awaitedMs;
 
     BackupTime(Path data, Duration interval, Executor background, long nowMs) {
-        Path path = data.resolve(".backup-time");
+        Path path = data.resolve(DirectoryLayout.BACKUP_TIME);
         this.file = new BackgroundFile(path, "rw-------", background);
         this.interval = interval;
         read(path);

@@ -9,6 +9,7 @@ import io.raftd.storage.archive.Inventory.StateFile;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DamagedFiles;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskSurvey;
 import io.raftd.storage.log.SegmentReader;
 import java.io.IOException;
@@ -192,7 +193,7 @@ public final class ArchiveDirectory implements Archive {
                 if (!disk.keepsSuperseded()) {
                     DamagedFiles.clear(files);
                 }
-                return plan.usage();
+                return plan.usage().withMountedApart(isMountedApart(files));
             });
         } catch (IOException | StorageFailure e) {
             usage = null;
@@ -209,6 +210,16 @@ public final class ArchiveDirectory implements Archive {
             throw e;
         }
         survey.refresh(directory);
+    }
+
+    /** Reads the table of mounts only until the answer is no. */
+    private boolean isMountedApart(DataFiles files) throws IOException {
+        Usage last = usage;
+        return retention.isOn()
+                && (last == null || last.mountedApart())
+                && (files.isMountedApart(DirectoryLayout.LOG, ArchivedFiles.DIRECTORY)
+                        || files.isMountedApart(
+                                DirectoryLayout.SNAPSHOTS, ArchivedFiles.DIRECTORY));
     }
 
     @Override

@@ -81,7 +81,8 @@ public record Retention(Duration time, long maxBytes) {
                         files.archivedBytes(staying),
                         room,
                         room == spare || maxBytes == 0 && room == now.shareBytes,
-                        shortened || tooLarge));
+                        shortened || tooLarge,
+                        false));
     }
 
     private long limit(long snapshotBytes, long share) {

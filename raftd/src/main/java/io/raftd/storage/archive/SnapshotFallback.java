@@ -162,7 +162,7 @@ public final class SnapshotFallback {
     }
 
     private static void restore(FailStopFiles disk, String archived, String file) {
-        disk.rename(archived, file);
+        disk.move(archived, file);
         disk.fsyncDirectory(file.substring(0, file.indexOf('/')));
         disk.fsyncDirectory(ArchivedFiles.DIRECTORY);
     }

@@ -20,7 +20,7 @@ public final class DamagedFiles {
             files.release(file);
             int slash = file.indexOf('/');
             if (files.list(file.substring(0, slash)).contains(file.substring(slash + 1))) {
-                files.rename(file, aside + file.substring(slash));
+                FileMove.move(files, file, aside + file.substring(slash));
                 files.fsyncDirectory(aside);
                 files.fsyncDirectory(file.substring(0, slash));
             }

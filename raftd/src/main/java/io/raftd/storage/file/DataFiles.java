@@ -99,6 +99,11 @@ public interface DataFiles extends Closeable {
      */
     void rename(String from, String to) throws IOException;
 
+    /** Returns whether two folders are on different mounts, between which {@link #rename} fails. */
+    default boolean isMountedApart(String folder, String other) throws IOException {
+        return false;
+    }
+
     void delete(String file) throws IOException;
 
     /** Creates a directory unless it exists. Its parent must exist. */

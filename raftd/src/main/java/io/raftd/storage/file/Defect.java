@@ -44,7 +44,7 @@ public record Defect(
      * than delete it, because the directory may hold the last copy of the data.
      */
     public static final Step REPLACE = Step.of(
-                    "move the data directory away, start the node, then:")
+                    "move all files out of the data directory, start the node, then:")
             .command("member", "replace", "ID", "ID");
 
     private static final Step REBUILD = Step.run("log", "rebuild", StorageFailure.DATA_DIR);

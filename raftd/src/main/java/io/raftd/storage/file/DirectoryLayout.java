@@ -1,8 +1,14 @@
 package io.raftd.storage.file;
 
+import io.raftd.node.port.StorageFailure;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,6 +31,33 @@ public final class DirectoryLayout {
     /** A file of zeros, whose space the log takes if the disk suddenly fills up. */
     public static final String BALLAST = ".ballast";
 
+    public static final String BACKUP_TIME = ".backup-time";
+    public static final String LOG_REWRITTEN = ".log-rewritten";
+    public static final String MEMBER_LIMITS = ".member-limits";
+    public static final String RIGHTS_REVISION = ".rights-revision";
+    public static final String STATE_LIMITED = ".state-limited";
+
+    /** Begins the name of a folder with the data of an earlier node, which raftd ignores. */
+    public static final String OLD = "old-";
+
+    /** Ends the name of a file which says that a recovery is replacing the node's data. */
+    public static final String UNFINISHED = ".unfinished";
+
+    /** The folders with a node's data. Each may be a link or a mount point. */
+    public static final List<String> FOLDERS =
+            List.of(LOG, SNAPSHOTS, HISTORY, DAMAGED, ArchivedFiles.DIRECTORY, "events");
+
+    /** The files with a node's data, apart from its identity and those in the folders. */
+    public static final List<String> FILES = List.of(
+            "hardstate",
+            "commit",
+            BALLAST,
+            BACKUP_TIME,
+            LOG_REWRITTEN,
+            MEMBER_LIMITS,
+            RIGHTS_REVISION,
+            STATE_LIMITED);
+
     /** The diagnostic messages of a detached node. */
     public static final String MESSAGES = "raftd.log";
 
@@ -33,22 +66,12 @@ public final class DirectoryLayout {
     /** A node creates this file when it first starts. */
     private static final String IDENTITY = "identity";
 
-    private static final Set<String> OWN = Set.of(
-            DirectoryLock.FILE,
-            DirectoryLock.HIDDEN,
-            IDENTITY,
-            "hardstate",
-            "commit",
-            LOG,
-            SNAPSHOTS,
-            HISTORY,
-            DAMAGED,
-            ArchivedFiles.DIRECTORY,
-            "events",
-            "native");
+    /** What any start creates, and which says nothing about the node. */
+    private static final Set<String> SCRATCH =
+            Set.of(DirectoryLock.FILE, DirectoryLock.HIDDEN, "native");
 
     /** The suffix of a temporary file that will be renamed into place. */
-    private static final String TEMP_SUFFIX = ".tmp";
+    static final String TEMP_SUFFIX = ".tmp";
 
     private DirectoryLayout() {}
 
@@ -61,11 +84,14 @@ public final class DirectoryLayout {
 
     /** Returns whether a node keeps its state under this name. */
     public static boolean isData(String name) {
-        return OWN.contains(name) || name.equals(BALLAST);
+        return name.equals(IDENTITY)
+                || FILES.contains(name)
+                || FOLDERS.contains(name)
+                || SCRATCH.contains(name);
     }
 
     static boolean isOwn(String name) {
-        return OWN.contains(name) || name.endsWith(TEMP_SUFFIX);
+        return isData(name) || name.endsWith(TEMP_SUFFIX);
     }
 
     /**
@@ -94,6 +120,44 @@ public final class DirectoryLayout {
         List<String> names = names(directory);
         return names.contains(IDENTITY)
                 ? List.of()
-                : names.stream().filter(name -> !isOwn(name)).toList();
+                : names.stream()
+                        .filter(name -> !isOwn(name) && !name.startsWith(OLD))
+                        .toList();
+    }
+
+    /** Lists what keeps a directory from counting as empty. Empty folders and old data do not. */
+    public static List<String> contents(DataFiles files) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String name : files.list("")) {
+            boolean ignored = SCRATCH.contains(name)
+                    || name.startsWith(OLD) && !name.endsWith(UNFINISHED)
+                    || FOLDERS.contains(name) && isEmptyFolder(files, name);
+            if (!ignored) {
+                found.add(name);
+            }
+        }
+        return found;
+    }
+
+    private static boolean isEmptyFolder(DataFiles files, String name) throws IOException {
+        try {
+            return files.list(name).isEmpty();
+        } catch (NotDirectoryException aFile) {
+            return false;
+        }
+    }
+
+    /** Fails if these names of a directory show that a recovery has stopped halfway. */
+    public static void checkFinished(List<String> names) {
+        for (String name : names) {
+            if (name.startsWith(OLD) && name.endsWith(UNFINISHED)) {
+                Step again = Step.of("finish it:")
+                        .command("recover", "apply", "PLAN", StorageFailure.DATA_DIR);
+                throw new StorageFailure(
+                        StorageFailure.Kind.FOREIGN,
+                        new Advice(name + ": a recovery was interrupted", List.of(again)),
+                        null);
+            }
+        }
     }
 }

@@ -319,6 +319,17 @@ public final class DiskFiles implements DataFiles {
     }
 
     @Override
+    public boolean isMountedApart(String folder, String other) throws IOException {
+        return !storeOf(path(folder)).equals(storeOf(path(other)));
+    }
+
+    private FileStore storeOf(Path folder) throws IOException {
+        return java.nio.file.Files.exists(folder)
+                ? java.nio.file.Files.getFileStore(folder)
+                : store;
+    }
+
+    @Override
     public void delete(String file) throws IOException {
         checkFence();
         release(file);

@@ -151,6 +151,11 @@ public final class FailStopFiles implements AutoCloseable {
         });
     }
 
+    /** See {@link FileMove#move}. */
+    public void move(String from, String to) {
+        act("move", from, () -> FileMove.move(files, from, to));
+    }
+
     /** See {@link ArchivedFiles#moveOrDelete}. */
     public void archive(String file, String archived) {
         remove(file, () -> ArchivedFiles.moveOrDelete(files, file, archived));

@@ -80,6 +80,11 @@ public record SlowFiles(DataFiles files, AtomicLong delayMs, LongConsumer fsynce
     }
 
     @Override
+    public boolean isMountedApart(String folder, String other) throws IOException {
+        return files.isMountedApart(folder, other);
+    }
+
+    @Override
     public void delete(String file) throws IOException {
         files.delete(file);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * damage.
  */
 public record CoveredGap(FailStopFiles disk, LogStart start) {
-    private static final String MARK = ".log-rewritten";
+    private static final String MARK = DirectoryLayout.LOG_REWRITTEN;
 
     /** Records that a repair has made the end of the log complete, unless the disk is full. */
     public static void expect(FailStopFiles disk) {

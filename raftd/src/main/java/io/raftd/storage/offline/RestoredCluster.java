@@ -15,7 +15,6 @@ import io.raftd.storage.Identity.Parent;
 import io.raftd.storage.IdentityFile;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
@@ -67,12 +66,14 @@ public record RestoredCluster(
      * @param state the state at {@code from}
      * @param uuids supplies the random nonce of each log segment
      * @throws IOException if the state cannot be read or written
-     * @throws IllegalArgumentException if the directory is not empty
+     * @throws IllegalArgumentException if the directory has a node's data
      */
     public Snapshot write(DataFiles files, StateMachine.View state, Supplier<UUID> uuids)
             throws IOException {
         FailStopFiles disk = new FailStopFiles(files);
-        List<String> found = contents(files);
+        List<String> found = DirectoryLayout.contents(files).stream()
+                .filter(DirectoryLayout::isData)
+                .toList();
         if (!found.isEmpty()) {
             throw new IllegalArgumentException("not empty: " + String.join(", ", found));
         }
@@ -99,10 +100,25 @@ public record RestoredCluster(
         return written;
     }
 
-    /** Lists the directory without its lock file. {@link #write} requires an empty result. */
-    public static List<String> contents(DataFiles files) throws IOException {
-        return files.list("").stream()
-                .filter(name -> !name.equals(DiskFiles.LOCK))
-                .toList();
+    /**
+     * Deletes what {@link #write} has written, durably. The folders stay, since they may be links.
+     */
+    public static void erase(DataFiles files) throws IOException {
+        List<String> names = files.list("");
+        for (String file : List.of(
+                Identity.FILE, Identity.FILE + SegmentedLog.TEMP_SUFFIX, HardStateFile.NAME)) {
+            if (names.contains(file)) {
+                files.delete(file);
+            }
+        }
+        files.fsyncDirectory("");
+        for (String folder : DirectoryLayout.FOLDERS) {
+            if (names.contains(folder)) {
+                for (String name : files.list(folder)) {
+                    files.delete(folder + "/" + name);
+                }
+                files.fsyncDirectory(folder);
+            }
+        }
     }
 }

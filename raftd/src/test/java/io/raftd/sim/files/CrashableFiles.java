@@ -5,11 +5,14 @@ import io.raftd.storage.file.DataFiles;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.NoSuchFileException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,6 +30,7 @@ public final class CrashableFiles implements DataFiles {
     private final FreeSpace space = new FreeSpace(this::used);
     private final FileFaults faults;
     private final SeededRandom random;
+    private final Set<String> otherDisks = new HashSet<>();
     private long reads;
     private long writtenBytes;
 
@@ -119,6 +123,16 @@ public final class CrashableFiles implements DataFiles {
         image.forEach(this::put);
     }
 
+    /** Puts a folder on a disk of its own, so that no rename leads into it or out of it. */
+    public void mount(String folder) {
+        otherDisks.add(folder);
+    }
+
+    @Override
+    public boolean isMountedApart(String folder, String other) {
+        return !folder.equals(other) && (otherDisks.contains(folder) || otherDisks.contains(other));
+    }
+
     /** Removes everything, as if the node had a new disk. */
     public void wipe() {
         names.removeAll();
@@ -142,6 +156,7 @@ public final class CrashableFiles implements DataFiles {
     public CrashableFiles killed() {
         CrashableFiles copy = new CrashableFiles();
         names.copyTo(copy.names);
+        copy.otherDisks.addAll(otherDisks);
         return copy;
     }
 
@@ -271,6 +286,9 @@ public final class CrashableFiles implements DataFiles {
 
     @Override
     public void rename(String from, String to) throws IOException {
+        if (isMountedApart(FileNames.parent(from), FileNames.parent(to))) {
+            throw new AtomicMoveNotSupportedException(from, to, "Invalid cross-device link");
+        }
         faults.before(Operation.RENAME, to);
         names.rename(from, to);
         faults.visible(Operation.RENAME, to);

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
- * The names in a data directory and in its one level of subdirectories: those that a process sees,
- * those on the disk, and the changes between the two.
+ * The names in a data directory and in its subdirectories: those that a process sees, those on the
+ * disk, and the changes between the two.
  */
 final class FileNames {
     private sealed interface Change {
@@ -68,7 +68,12 @@ final class FileNames {
     }
 
     List<String> list(String directory) {
-        List<String> found = new ArrayList<>(directory.isEmpty() ? directories : List.of());
+        List<String> found = new ArrayList<>();
+        for (String name : directories) {
+            if (isIn(directory, name)) {
+                found.add(name.substring(name.lastIndexOf('/') + 1));
+            }
+        }
         for (String name : below(directory, visible).keySet()) {
             if (isIn(directory, name) && !name.startsWith(".")) {
                 found.add(name.substring(name.lastIndexOf('/') + 1));
@@ -140,9 +145,7 @@ final class FileNames {
     }
 
     void fsync(String directory) {
-        if (directory.isEmpty()) {
-            unsyncedDirectories.clear();
-        }
+        unsyncedDirectories.removeIf(name -> isIn(directory, name));
         below(directory, durable).keySet().removeIf(name -> isIn(directory, name));
         below(directory, visible).forEach((name, content) -> {
             if (isIn(directory, name)) {
@@ -176,6 +179,7 @@ final class FileNames {
         unsynced.clear();
         directories.removeIf(name -> unsyncedDirectories.contains(name) && loss.losesDirectory());
         unsyncedDirectories.clear();
+        directories.removeIf(name -> !exists(parent(name)));
         durable.keySet().removeIf(name -> !exists(parent(name)));
         visible.clear();
         visible.putAll(durable);
@@ -206,7 +210,7 @@ final class FileNames {
         return parent(file).equals(directory);
     }
 
-    private static String parent(String file) {
+    static String parent(String file) {
         return file.substring(0, Math.max(0, file.lastIndexOf('/')));
     }
 }
