@@ -39,7 +39,9 @@ public final class FileProblem {
     /** Returns whether the disk or the user's quota is full. Java has only the text for that. */
     public static boolean isDiskFull(IOException e) {
         String reason = reason(e);
-        return reason.contains("No space left") || reason.contains("quota exceeded");
+        return reason.contains("No space left")
+                || reason.contains("quota exceeded")
+                || reason.contains("Quota exceeded");
     }
 
     /**

@@ -10,6 +10,7 @@ import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,16 +23,27 @@ record RescueAdvice(ClusterView view) {
             Step.of("before you stop any node:").command("snapshot", "save", FILE, "--stale");
 
     private List<String> lostVoters() {
-        return MemberLookup.voters(view, NodeView::isBeyondRepair);
+        return MemberLookup.voters(
+                view, node -> node.isBeyondRepair() && cure(node).isEmpty());
     }
 
-    /** Returns whether the other voters are too few for a quorum, even if all of them run. */
+    /**
+     * Returns whether the other voters are too few for a quorum, even if all of them run and get
+     * their directories back.
+     */
     private boolean isQuorumLost() {
-        return view.voters().surplus(node -> !node.isBeyondRepair()) < 0;
+        return view.voters()
+                        .surplus(node -> !node.isBeyondRepair() || cure(node).isPresent())
+                < 0;
     }
 
     /** Puts the backup before the steps for a cluster that takes no writes, if it needs one. */
     List<Step> before(List<Step> steps) {
+        List<Step> cures =
+                view.members().stream().flatMap(node -> cure(node).stream()).toList();
+        if (!cures.isEmpty() && lostVoters().isEmpty()) {
+            return cures;
+        }
         if (lostVoters().isEmpty()) {
             return steps;
         }
@@ -40,7 +52,27 @@ record RescueAdvice(ClusterView view) {
                 : Stream.concat(Stream.of(BACKUP), steps.stream()).toList();
     }
 
+    /** Returns the step that gives a node its directory back, if that still exists. */
+    private static Optional<Step> cure(NodeView node) {
+        Status status = node.status();
+        if (status == null || !status.getDirectoryDenied() && !status.getDirectoryMoved()) {
+            return Optional.empty();
+        }
+        return Optional.of(Step.of(
+                        status.getDirectoryMoved()
+                                ? "move or mount the data directory of " + node.name() + " back"
+                                : "give " + node.name()
+                                        + " access to its data directory and all its parents (chmod, chown)")
+                .thenRun("wait", "healthy"));
+    }
+
     List<Step> of(NodeView node) {
+        Optional<Step> cure = cure(node);
+        if (cure.isPresent()) {
+            return List.of(
+                    cure.get(),
+                    Step.note("Its files are not lost, and it then goes on by itself."));
+        }
         Status status = node.status();
         if (status != null && status.getRepairNeedsCompaction() && view.leaderNode() != null) {
             return List.of(
@@ -50,7 +82,7 @@ record RescueAdvice(ClusterView view) {
         String id = node.name();
         Step resume = Step.note(
                 node.hasLostDirectory()
-                        ? "If the directory was only moved, move it back: " + id + " then goes on."
+                        ? "To stop " + id + ", raftd stop needs --force."
                         : id + " keeps trying, and succeeds once that cause is gone.");
         NodeView leader = view.leaderNode();
         if (leader != null && !isQuorumLost() && new MemberAdvice(view).canChange()) {

@@ -150,8 +150,9 @@ final class RemoteLog implements Closeable {
         Outcome outcome = send(request);
         if (outcome.code() == ErrorCode.CORRUPT) {
             throw Failure.of(outcome)
-                    .withNext(Step.of("stop " + node + ", then on its host:")
-                            .command("log", "rebuild", "--data-dir", "DIR"));
+                    .withNext(Step.of("keep " + node
+                                    + " running, so that it repairs that from memory:")
+                            .command("doctor"));
         }
         return Failure.check(outcome);
     }

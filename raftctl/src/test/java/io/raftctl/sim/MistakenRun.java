@@ -42,6 +42,7 @@ final class MistakenRun {
         OLD_VOLUME,
         FROZEN_VOTER,
         DELETED_FILES,
+        ROTTEN_LOG,
         DELETED_DIRECTORY
     }
 
@@ -134,6 +135,7 @@ final class MistakenRun {
             case OUTDATED_SEEDS -> wipeAfterAMove(node);
             case OLD_VOLUME -> mountOldVolume(node);
             case FROZEN_VOTER -> wakeAfterReplacement(node);
+            case ROTTEN_LOG -> verifyRottenLog(node);
             case DELETED_FILES -> deleteFiles(node);
             case DELETED_DIRECTORY -> deleteDirectory(node);
         }
@@ -357,6 +359,13 @@ final class MistakenRun {
             }
         }
         pause(Troubles.GRACE);
+    }
+
+    private void verifyRottenLog(SimNode node) {
+        DiskFaults.rotLogOfRunning(node, random);
+        Workstation.Result result = raftctl.run("log", "verify", "--node", node.id());
+        pause(Troubles.GRACE);
+        Violation.unless(node.isUp(), "Reading has ended %s: %s", node.id(), result);
     }
 
     private void deleteDirectory(SimNode node) {

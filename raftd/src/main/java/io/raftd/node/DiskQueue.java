@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * wait. So it removes only enough to outpace its own writes, which is usually one.
  *
  * <p>About once a second, a job begins by checking the files. While they are not usable, reads and
- * writes stay queued, and so do those of a job that has run into a lost file.
+ * writes stay queued, and so do those of a job that has run into a lost or damaged file. Only a
+ * client's read fails at once.
  */
 final class DiskQueue {
     /** The time between two checks of intact files, and of others, in ns. */
@@ -63,7 +65,7 @@ final class DiskQueue {
 
     private final List<Read> inGap = new ArrayList<>();
 
-    private record Read(long from, int maxBytes, Consumer<List<Entry>> then, Runnable lost) {}
+    private record Read(long from, Job job, Runnable lost, boolean awaitsRepair) {}
 
     /**
      * Creates a queue. After each job that included writes, {@code persisted} is called with the id
@@ -82,16 +84,33 @@ final class DiskQueue {
 
     /** Queues a read. If its entries are lost, {@code lost} runs once they are compacted. */
     void read(long from, int maxBytes, Consumer<List<Entry>> then, Runnable lost) {
-        queue(new Read(from, maxBytes, then, lost));
+        queue(new Read(from, job(() -> ports.storage().read(from, maxBytes), then), lost, true));
+    }
+
+    /** Queues a client's read. If it would have to wait for a repair, {@code lost} runs instead. */
+    <T> void inspect(long from, Supplier<T> read, Consumer<T> then, Runnable lost) {
+        queue(new Read(from, job(read, then), lost, false));
+    }
+
+    private static <T> Job job(Supplier<T> read, Consumer<T> then) {
+        return () -> {
+            T found = read.get();
+            return () -> then.accept(found);
+        };
     }
 
     private void queue(Read read) {
-        (read.from < intactFrom ? inGap : reads).add(read);
+        if (read.awaitsRepair || isUsable() && read.from >= intactFrom) {
+            (read.from < intactFrom ? inGap : reads).add(read);
+        } else {
+            read.lost.run();
+        }
     }
 
-    /** Returns whether an entry of the log can be read without waiting for a repair. */
-    boolean canRead(long index) {
-        return isUsable() && index >= intactFrom;
+    private void queueReadsAgain() {
+        List<Read> queued = reads;
+        reads = new ArrayList<>();
+        queued.forEach(this::queue);
     }
 
     private boolean isUsable() {
@@ -119,9 +138,7 @@ final class DiskQueue {
             long first = ports.storage().rewrite(tail, neededFrom);
             return () -> {
                 intactFrom = Math.max(intactFrom, first);
-                List<Read> queued = reads;
-                reads = new ArrayList<>();
-                queued.forEach(this::queue);
+                queueReadsAgain();
                 checkWanted |= first > 0;
                 then.accept(first);
             };
@@ -188,9 +205,9 @@ final class DiskQueue {
             reads.addAll(0, nextReads);
         };
         attempt(check, requeue, () -> {
-            List<List<Entry>> found = new ArrayList<>();
-            for (Read r : nextReads) {
-                found.add(ports.storage().read(r.from, r.maxBytes));
+            List<Runnable> found = new ArrayList<>();
+            for (Read read : nextReads) {
+                found.add(read.job.run());
             }
             if (!nextWrites.isEmpty()) {
                 ports.storage().persist(nextWrites);
@@ -200,9 +217,7 @@ final class DiskQueue {
                 ports.storage().compact(firstIndex);
             }
             return () -> {
-                for (int i = 0; i < found.size(); i++) {
-                    nextReads.get(i).then.accept(found.get(i));
-                }
+                found.forEach(Runnable::run);
                 compacted = firstIndex;
                 if (!nextWrites.isEmpty()) {
                     watch.synced();
@@ -272,7 +287,7 @@ final class DiskQueue {
                 FileCheck found = check ? ports.storage().checkFiles() : null;
                 return finishing(found, found == null || found.isUsable() ? job.run() : requeue);
             } catch (StorageFailure failure) {
-                if (!failure.mayBeLostFile()) {
+                if (!failure.isRepeatable()) {
                     throw failure;
                 }
                 return () -> retry(failure, requeue);
@@ -290,6 +305,9 @@ final class DiskQueue {
                 checked.accept(found);
             }
             outcome.run();
+            if (!isUsable()) {
+                queueReadsAgain();
+            }
         };
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Writes a node's state anew from memory when another program has deleted, replaced or cut its
- * files.
+ * files, or when a read finds one damaged.
  *
  * <ol>
  *   <li>The hard state and the end of the log are written again. Only this step holds up writes.
@@ -66,14 +66,14 @@ final class FileRepair {
     }
 
     private void found(FileCheck check) {
-        if (status.stage() == Stage.NONE || status.stage() == Stage.DIRECTORY) {
+        if (status.stage() == Stage.NONE || status.stage().lacksDirectory()) {
             earlierFailures = snapshots.failures();
         }
         files = check;
         rewriteDue = check.verdict() == Verdict.NEEDS_REWRITE;
         if (check.verdict() == Verdict.INTACT && !abandoned) {
             losses.clear();
-        } else if (check.verdict() != Verdict.DIRECTORY_LOST) {
+        } else if (!check.verdict().lacksDirectory()) {
             check.losses().stream()
                     .takeWhile(loss -> losses.size() <= NAMED_FILES)
                     .forEach(losses::add);
@@ -132,8 +132,13 @@ final class FileRepair {
     }
 
     private LostFiles judge() {
-        if (files.verdict() == Verdict.DIRECTORY_LOST) {
-            return new LostFiles(Stage.DIRECTORY, files.losses().get(0));
+        if (files.verdict().lacksDirectory()) {
+            Stage stage = switch (files.verdict()) {
+                case DIRECTORY_MOVED -> Stage.MOVED;
+                case ACCESS_DENIED -> Stage.DENIED;
+                default -> Stage.DIRECTORY;
+            };
+            return new LostFiles(stage, files.losses().get(0));
         }
         if (losses.isEmpty()) {
             return LostFiles.NONE;
@@ -162,7 +167,7 @@ final class FileRepair {
 
     /** Returns whether the node must neither send nor take the messages of Raft. */
     boolean isWithdrawn() {
-        return abandoned || files.verdict() == Verdict.DIRECTORY_LOST;
+        return abandoned || files.verdict().lacksDirectory();
     }
 
     /** Drops a message or refuses a write if the node has withdrawn, and returns whether it did. */

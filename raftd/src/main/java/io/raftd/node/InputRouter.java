@@ -5,6 +5,7 @@ import io.raftd.node.port.InputHandler;
 import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
+import io.raftd.node.port.Reply;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -70,7 +71,36 @@ final class InputRouter implements InputHandler {
 
     @Override
     public void on(Input.ReadLog input) {
-        readLog(input);
+        if (isInLog(input.from(), input.reply())) {
+            disk.inspect(
+                    input.from(),
+                    () -> storage.read(input.from(), input.maxBytes()),
+                    input.reply()::done,
+                    () -> refuseLost(input.reply()));
+        }
+    }
+
+    @Override
+    public void on(Input.VerifyLog input) {
+        // A start also reads the compacted entries that share a file with the first one.
+        verify(input, input.from() <= cluster.raft.firstIndex() ? 0 : input.from());
+    }
+
+    private void verify(Input.VerifyLog request, long from) {
+        long wanted = Math.max(request.from(), cluster.raft.firstIndex());
+        if (isInLog(wanted, request.reply())) {
+            disk.inspect(
+                    wanted,
+                    () -> storage.verify(from),
+                    next -> {
+                        if (next > wanted) {
+                            request.reply().done(next);
+                        } else {
+                            verify(request, next);
+                        }
+                    },
+                    () -> refuseLost(request.reply()));
+        }
     }
 
     @Override
@@ -147,22 +177,22 @@ final class InputRouter implements InputHandler {
                         > cluster.raft.configuration().featureLevel();
     }
 
-    private void readLog(Input.ReadLog request) {
+    /** Refuses the request unless the log has the index. */
+    private boolean isInLog(long index, Reply<?> reply) {
         Raft raft = cluster.raft;
-        if (request.from() < raft.firstIndex() || request.from() > raft.durableIndex()) {
-            String message = "index " + request.from() + " is not in the log, which has "
-                    + raft.firstIndex() + " to " + raft.durableIndex();
-            request.reply().refused(new Refusal(Reason.INVALID, message));
-            return;
+        if (index < raft.firstIndex() || index > raft.durableIndex()) {
+            String message = "index " + index + " is not in the log, which has " + raft.firstIndex()
+                    + " to " + raft.durableIndex();
+            reply.refused(new Refusal(Reason.INVALID, message));
+            return false;
         }
-        Runnable lost = () -> request.reply()
-                .refused(new Refusal(
-                        Reason.FAILED,
-                        raft.self().node() + " has lost the file with index " + request.from()));
-        if (disk.canRead(request.from())) {
-            disk.read(request.from(), request.maxBytes(), request.reply()::done, lost);
-        } else {
-            lost.run();
-        }
+        return true;
+    }
+
+    private void refuseLost(Reply<?> reply) {
+        LostFiles lost = cluster.repair.status();
+        reply.refused(new Refusal(
+                lost.stage().lacksDirectory() ? Reason.FAILED : Reason.DAMAGED,
+                cluster.raft.self().node() + " cannot read its log: " + lost.text()));
     }
 }

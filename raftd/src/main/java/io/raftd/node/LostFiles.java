@@ -20,7 +20,15 @@ public record LostFiles(Stage stage, String text) {
         /** That fails until the history is compacted, so the node must go on taking entries. */
         NEEDS_COMPACTION,
         /** The directory or its identity is gone. The node takes no part in its cluster. */
-        DIRECTORY
+        DIRECTORY,
+        /** The same, until the directory is moved back. */
+        MOVED,
+        /** The same, until the node has the permission to use it again. */
+        DENIED;
+
+        public boolean lacksDirectory() {
+            return this == DIRECTORY || this == MOVED || this == DENIED;
+        }
     }
 
     /** Returns whether the node's memory has data that it cannot store. */

@@ -416,6 +416,11 @@ public final class DataDirectory implements Storage {
     }
 
     @Override
+    public long verify(long from) {
+        return formed().verify(from);
+    }
+
+    @Override
     public void idle() {
         disk.check();
         if (log != null) {
@@ -485,7 +490,7 @@ public final class DataDirectory implements Storage {
     public void retire() {
         disk.check();
         formed();
-        if (guard.checkDirectory() == null) {
+        if (!checkFiles().verdict().lacksDirectory()) {
             identity.change(disk, Identity::retired);
         }
     }

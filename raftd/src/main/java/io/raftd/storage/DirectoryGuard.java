@@ -2,7 +2,6 @@ package io.raftd.storage;
 
 import static io.raftd.storage.DataDirectory.ROOT;
 
-import io.raftd.files.FileProblem;
 import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.FileCheck.Verdict;
 import io.raftd.node.port.StorageFailure;
@@ -30,8 +29,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the files of a running member that another program has deleted, replaced or cut, and writes
- * the log and the hard state anew.
+ * Finds the files of a running member that another program has deleted, replaced or cut, or that
+ * the disk has damaged, and writes the identity, the log and the hard state anew.
  */
 final class DirectoryGuard {
     /** The names that programs such as logrotate give to a segment or its copy. */
@@ -47,6 +46,10 @@ final class DirectoryGuard {
     private final Set<String> stranded = new HashSet<>();
 
     private volatile boolean directoryLost;
+    private boolean identityDamaged;
+
+    /** Whether the identity has not been read since it was written anew. */
+    private boolean identityRewritten;
 
     /** {@code disk} wraps {@code files}. */
     DirectoryGuard(
@@ -67,11 +70,20 @@ final class DirectoryGuard {
     }
 
     FileCheck check(HardStateFile hardState, SegmentedLog log) {
-        String gone = checkDirectory();
-        if (gone != null) {
-            return new FileCheck(Verdict.DIRECTORY_LOST, List.of(gone), null, List.of());
+        try {
+            FileCheck directory = checkDirectory();
+            return directory == null ? checkContent(hardState, log) : directory;
+        } catch (StorageFailure failure) {
+            if (failure.getCause() instanceof AccessDeniedException) {
+                return fenced(Verdict.ACCESS_DENIED, failure.advice().problem());
+            }
+            throw failure;
         }
+    }
+
+    private FileCheck checkContent(HardStateFile hardState, SegmentedLog log) {
         createMissingDirectories();
+        disk.checkAccess();
         List<String> losses = new ArrayList<>(log.losses());
         Optional.ofNullable(hardState.loss()).ifPresent(losses::add);
         Verdict verdict = losses.isEmpty() ? Verdict.NEEDS_SNAPSHOT : Verdict.NEEDS_REWRITE;
@@ -87,28 +99,45 @@ final class DirectoryGuard {
     }
 
     /**
-     * Says why the directory is no longer this node's, or returns null. Sets the fence accordingly.
+     * Says what is wrong with the directory or its identity, or returns null. Sets the fence
+     * accordingly.
      */
-    @Nullable
-    String checkDirectory() {
-        String loss = disk.call("read", Identity.FILE, () -> Optional.ofNullable(directoryLoss()))
-                .orElse(null);
-        directoryLost = loss != null;
-        files.fence(directoryLost);
-        return loss;
+    private @Nullable FileCheck checkDirectory() {
+        DataFiles.Stat found = disk.stat(ROOT);
+        if (found == null || !found.id().equals(root.id())) {
+            return files.hasWhereverItIs(Identity.FILE)
+                    ? fenced(Verdict.DIRECTORY_MOVED, "the data directory was moved or unmounted")
+                    : fenced(Verdict.DIRECTORY_LOST, "the data directory was deleted");
+        }
+        FileCheck damage = null;
+        try {
+            String loss = identity.loss(disk);
+            if (loss != null) {
+                return fenced(Verdict.DIRECTORY_LOST, loss);
+            }
+            identityRewritten = false;
+        } catch (StorageFailure unreadable) {
+            if (unreadable.getCause() instanceof AccessDeniedException
+                    || unreadable.getCause() instanceof NoSuchFileException) {
+                throw unreadable;
+            }
+            if (identityRewritten) {
+                // A disk that cannot read a new file must not get the log rewritten.
+                return fenced(Verdict.DIRECTORY_LOST, unreadable.advice().problem());
+            }
+            disk.checkAccess();
+            damage = new FileCheck(Verdict.NEEDS_REWRITE, unreadable.advice().problem());
+        }
+        identityDamaged = damage != null;
+        directoryLost = false;
+        files.fence(false);
+        return damage;
     }
 
-    private @Nullable String directoryLoss() throws IOException {
-        try {
-            DataFiles.Stat found = files.stat(ROOT);
-            if (found == null || !found.id().equals(root.id())) {
-                return "the data directory was "
-                        + (found == null ? "deleted or moved" : "replaced or unmounted");
-            }
-            return identity.loss(files);
-        } catch (NoSuchFileException | AccessDeniedException e) {
-            return Identity.FILE + " cannot be read: " + FileProblem.reason(e);
-        }
+    private FileCheck fenced(Verdict verdict, String loss) {
+        directoryLost = true;
+        files.fence(true);
+        return new FileCheck(verdict, loss);
     }
 
     private void createMissingDirectories() {
@@ -162,6 +191,10 @@ final class DirectoryGuard {
 
     /** See {@link io.raftd.node.port.Storage#rewrite}. */
     long rewrite(HardStateFile hardState, SegmentedLog log, LogTail tail, long neededFrom) {
+        if (identityDamaged) {
+            identityRewritten = identity.rewrite(disk);
+            return identityRewritten ? log.firstIndex() : 0;
+        }
         stranded.addAll(log.files());
         boolean fits =
                 (hardState.loss() == null || hardState.replace()) && log.rewrite(tail, neededFrom);

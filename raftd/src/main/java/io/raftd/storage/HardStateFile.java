@@ -2,12 +2,12 @@ package io.raftd.storage;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.KnownFile;
-import io.raftd.storage.log.SegmentedLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -133,25 +133,25 @@ public final class HardStateFile {
         put(0, current);
     }
 
-    /** Says what another program has done to the file, or returns null if it is intact. */
+    /** Says what has happened to the file, or returns null if it is intact. */
     @Nullable
     String loss() {
         String loss = known.loss(disk, 2 * COPY);
-        return loss != null || bothCopies().equals(ByteBuffer.wrap(disk.readAll(NAME, 2 * COPY)))
-                ? loss
-                : known.changed();
+        try {
+            return loss != null
+                            || bothCopies().equals(ByteBuffer.wrap(disk.readAll(NAME, 2 * COPY)))
+                    ? loss
+                    : known.changed();
+        } catch (StorageFailure unreadable) {
+            return unreadable.advice().problem();
+        }
     }
 
     /** Publishes a new file with the same state. Returns false if the disk is full. */
     boolean replace() {
-        String temporary = NAME + SegmentedLog.TEMP_SUFFIX;
-        disk.release(NAME);
-        if (!disk.tryCreate(temporary) || !disk.tryWrite(temporary, 0, bothCopies())) {
+        if (!disk.tryReplace(NAME, bothCopies())) {
             return false;
         }
-        disk.fsync(temporary);
-        disk.rename(temporary, NAME);
-        disk.fsyncDirectory(DataDirectory.ROOT);
         known = KnownFile.of(NAME, disk.stat(NAME));
         return true;
     }

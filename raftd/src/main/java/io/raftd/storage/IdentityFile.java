@@ -11,9 +11,7 @@ import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.FormatGuard;
 import io.raftd.text.Advice;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -66,13 +64,7 @@ public final class IdentityFile implements FormatGuard {
             replace(disk, fresh);
             return fresh;
         }
-        Identity identity;
-        try {
-            identity = Identity.decode(disk.readAll(Identity.FILE, Identity.MAX_BYTES));
-        } catch (IllegalArgumentException e) {
-            throw Defect.damage(Identity.FILE, 0, String.valueOf(e.getMessage()))
-                    .failure();
-        }
+        Identity identity = read(disk);
         if (!identity.node().equals(node)) {
             throw new Defect(
                             Defect.Kind.FOREIGN,
@@ -112,25 +104,35 @@ public final class IdentityFile implements FormatGuard {
         return identity;
     }
 
-    /** Says why the file no longer holds this identity, or returns null if it does. */
-    synchronized @Nullable String loss(DataFiles files) throws IOException {
-        DataFiles.Stat found = files.stat(Identity.FILE);
+    /**
+     * Says why the file is no longer this node's, or returns null if it is.
+     *
+     * @throws StorageFailure if the file is damaged or cannot be read
+     */
+    synchronized @Nullable String loss(FailStopFiles disk) {
+        DataFiles.Stat found = disk.stat(Identity.FILE);
         if (found == null) {
             return Identity.FILE + " was deleted";
         }
         if (!found.equals(checked)) {
-            files.release(Identity.FILE);
+            disk.release(Identity.FILE);
             checked = found;
         }
-        ByteBuffer bytes = ByteBuffer.allocate(Identity.MAX_BYTES);
-        int length = files.read(Identity.FILE, 0, bytes);
+        return read(disk).equals(identity) ? null : Identity.FILE + " was replaced";
+    }
+
+    private static Identity read(FailStopFiles disk) {
         try {
-            return Identity.decode(Arrays.copyOf(bytes.array(), length)).equals(identity)
-                    ? null
-                    : Identity.FILE + " was replaced";
-        } catch (IllegalArgumentException unreadable) {
-            return Identity.FILE + " was cut or overwritten";
+            return Identity.decode(disk.readAll(Identity.FILE, Identity.MAX_BYTES));
+        } catch (IllegalArgumentException e) {
+            throw Defect.damage(Identity.FILE, 0, String.valueOf(e.getMessage()))
+                    .failure();
         }
+    }
+
+    /** Publishes a new file with the same identity. Returns false if the disk is full. */
+    synchronized boolean rewrite(FailStopFiles disk) {
+        return disk.tryReplace(Identity.FILE, ByteBuffer.wrap(identity.encode()));
     }
 
     /** Applies a change to the identity and stores the result durably. */

@@ -65,6 +65,11 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
+    public long verify(long from) {
+        return storage.verify(from);
+    }
+
+    @Override
     public void idle() {
         storage.idle();
     }

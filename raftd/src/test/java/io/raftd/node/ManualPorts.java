@@ -114,6 +114,11 @@ final class ManualPorts {
         }
 
         @Override
+        public long verify(long from) {
+            return from + 1;
+        }
+
+        @Override
         public void idle() {
             storageCalls.add("idle");
         }

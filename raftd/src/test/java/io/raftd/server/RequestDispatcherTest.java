@@ -223,6 +223,8 @@ class RequestDispatcherTest {
                         "disk_usage",
                         "repair_stuck",
                         "repair_needs_compaction",
+                        "directory_moved",
+                        "directory_denied",
                         "overdue_entries",
                         "in_place",
                         "seed_disks",
@@ -293,9 +295,7 @@ class RequestDispatcherTest {
                 .isEqualTo(18);
 
         ask(Request.newBuilder().setLogVerify(LogVerify.getDefaultInstance()), Frame.EMPTY);
-        Input.ReadLog verify = (Input.ReadLog) server.inputs.remove();
-        assertThat(verify.from()).isEqualTo(1);
-        verify.reply().done(List.of(genesis));
+        ((Input.VerifyLog) server.inputs.remove()).reply().done(2L);
         server.service.flush();
         Response verified = expect(client, 1, ErrorCode.OK);
         assertThat(verified.getLogVerified().getNext()).isEqualTo(2);
@@ -303,13 +303,11 @@ class RequestDispatcherTest {
     }
 
     @Test
-    void logVerifyFindsABrokenChain() {
-        Entry genesis = Entry.genesis(
-                new UUID(1, 2),
-                Configuration.of(List.of(new Member(ServerFixture.N1, "127.0.0.1:1"))),
-                5);
+    void logVerifyReportsDamageAsCorrupt() {
         ask(Request.newBuilder().setLogVerify(LogVerify.getDefaultInstance()), Frame.EMPTY);
-        ((Input.ReadLog) server.inputs.remove()).reply().done(List.of(genesis, genesis));
+        ((Input.VerifyLog) server.inputs.remove())
+                .reply()
+                .refused(new Refusal(Refusal.Reason.DAMAGED, "a broken chain"));
         server.service.flush();
         assertThat(expect(client, 1, ErrorCode.CORRUPT).getMessage()).contains("chain");
     }

@@ -223,6 +223,19 @@ public final class DiskFaults {
         node.damage().startDamaged(good);
     }
 
+    /** Damages a byte in the log of a running node, often in a header or at the end of a file. */
+    public static void rotLogOfRunning(SimNode node, SeededRandom random) {
+        Image image = new Image(node.files());
+        Map.Entry<String, byte[]> file =
+                random.pick(List.copyOf(image.files.subMap("log/", "log0").entrySet()));
+        int end =
+                file.getKey().equals(image.log.newest()) ? image.log.end() : file.getValue().length;
+        int at = random.pick(
+                List.of(random.below(end), random.below(end), random.below(64), end - 1));
+        node.note("has damage at byte " + at + " of " + file.getKey());
+        node.files().rot(file.getKey(), at, random.withProbability(0.5));
+    }
+
     /** Deletes or cuts files under a running node, as a clean-up job does. */
     public static void cleanUp(SimNode node, SeededRandom random) {
         double share = random.pick(List.of(0.2, 1.0));

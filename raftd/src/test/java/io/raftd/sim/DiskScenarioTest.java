@@ -35,7 +35,7 @@ class DiskScenarioTest {
     /** After the restart, the leader has no old entries in memory and must read them from disk. */
     @Case("S21")
     @Test
-    void leaderWithUnreadableLogSendsNoEntriesAndStops() {
+    void leaderWithUnreadableLogSendsNoEntriesAndWithdraws() {
         Scenario cluster = Scenario.of(3);
         SimNode lagging = cluster.followers().get(0);
         cluster.isolate(lagging);
@@ -56,12 +56,14 @@ class DiskScenarioTest {
                 && a.from().equals(failing)
                 && a.to().equals(replica(lagging))
                 && !a.entries().isEmpty());
-        cluster.await("the leader stops", SECOND, () -> !leader.isUp());
+        cluster.await(
+                "the leader withdraws",
+                SECOND,
+                () -> Scenario.status(leader).alarms().lostFiles().isBeyondRepair());
         assertThat(sent).isEmpty();
         assertThat(lastIndex(lagging)).isEqualTo(last);
 
         leader.files().faults().fail(Set.of(), () -> {});
-        leader.startIfDown();
         cluster.world().settle();
         cluster.world().agree();
     }

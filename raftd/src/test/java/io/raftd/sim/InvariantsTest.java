@@ -128,6 +128,11 @@ class InvariantsTest {
         }
 
         @Override
+        public long verify(long from) {
+            return from + 1;
+        }
+
+        @Override
         public void idle() {}
 
         @Override

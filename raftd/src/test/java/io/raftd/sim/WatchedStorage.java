@@ -85,6 +85,11 @@ record WatchedStorage(
     }
 
     @Override
+    public long verify(long from) {
+        return storage.verify(from);
+    }
+
+    @Override
     public void idle() {
         storage.idle();
     }

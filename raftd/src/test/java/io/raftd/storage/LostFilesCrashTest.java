@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.FileCheck;
@@ -32,6 +33,8 @@ class LostFilesCrashTest {
         MIDDLE_SEGMENT,
         LAST_SEGMENT,
         LAST_TWO_SEGMENTS_CUT,
+        MIDDLE_SEGMENT_DAMAGED,
+        LAST_SEGMENT_DAMAGED,
         SNAPSHOT,
         HARD_STATE,
         EVERYTHING;
@@ -48,6 +51,8 @@ class LostFilesCrashTest {
                     log.subList(2, 4)
                             .forEach(file ->
                                     files.put(file, Arrays.copyOf(files.bytes(file), 9000)));
+                case MIDDLE_SEGMENT_DAMAGED -> files.rot(log.get(2), 20, false);
+                case LAST_SEGMENT_DAMAGED -> files.rot(log.get(3), 9000, false);
                 case SNAPSHOT ->
                     files.remove("snapshots/" + files.list("snapshots").get(0));
                 case HARD_STATE -> files.put(HardStateFile.NAME, new byte[0]);
@@ -103,6 +108,10 @@ class LostFilesCrashTest {
             List<Entry> log = directory.log;
             DataDirectory storage = directory.storage();
             loss.strike(files);
+            if (loss.name().endsWith("DAMAGED")) {
+                assertThatThrownBy(() -> log.forEach(entry -> storage.verify(entry.index())))
+                        .isInstanceOf(StorageFailure.class);
+            }
             crashAtEachWrite(files, log, start(files.killed(), log));
 
             if (!storage.checkFiles().isUsable()) {

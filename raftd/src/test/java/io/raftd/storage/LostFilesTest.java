@@ -193,7 +193,7 @@ class LostFilesTest {
         Files.createDirectories(root.resolve("snapshots"));
         Files.copy(moved.resolve("identity"), root.resolve("identity"));
 
-        assertThat(storage.checkFiles().verdict()).isEqualTo(Verdict.DIRECTORY_LOST);
+        assertThat(storage.checkFiles().verdict()).isEqualTo(Verdict.DIRECTORY_MOVED);
         Entry last = TestRecords.last(log);
         assertThatIOException()
                 .isThrownBy(() -> storage.snapshots()
@@ -226,5 +226,11 @@ class LostFilesTest {
                             Math.min(from + 100_000, expected.bytes().length)));
         }
         unstored.close();
+    }
+
+    @Test
+    void directoryThatWasMovedAndThenDeletedCannotComeBack() throws IOException {
+        LiveCluster.delete(Files.move(root, temp.resolve("moved")));
+        assertThat(storage.checkFiles().verdict()).isEqualTo(Verdict.DIRECTORY_LOST);
     }
 }

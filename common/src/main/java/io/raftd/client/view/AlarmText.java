@@ -55,7 +55,12 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                 id + " has lost files, and "
                         + (node.getRepairStuck() ? "cannot write" : "is writing") + " them anew: "
                         + node.getLostFiles();
-            case DIRECTORY_LOST -> id + " has its data only in memory: " + node.getLostFiles();
+            case DIRECTORY_LOST ->
+                id
+                        + (node.getDirectoryDenied()
+                                ? " has no access to its data: "
+                                : " has its data only in memory: ")
+                        + node.getLostFiles();
             case UNKNOWN -> id + " reports the alarm " + code;
         };
         return new AlarmText(

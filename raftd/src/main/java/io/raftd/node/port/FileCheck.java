@@ -21,6 +21,10 @@ public record FileCheck(
     public static final FileCheck INTACT =
             new FileCheck(Verdict.INTACT, List.of(), null, List.of());
 
+    public FileCheck(Verdict verdict, String loss) {
+        this(verdict, List.of(loss), null, List.of());
+    }
+
     /** What the directory needs next. */
     public enum Verdict {
         INTACT,
@@ -29,7 +33,15 @@ public record FileCheck(
         /** Nothing can be read or stored before {@link Storage#rewrite}. */
         NEEDS_REWRITE,
         /** The directory or its identity is gone, so nothing may be written there. */
-        DIRECTORY_LOST
+        DIRECTORY_LOST,
+        /** The same, but the directory is whole in another place. */
+        DIRECTORY_MOVED,
+        /** The same, but only the permission to use the directory is missing. */
+        ACCESS_DENIED;
+
+        public boolean lacksDirectory() {
+            return this == DIRECTORY_LOST || this == DIRECTORY_MOVED || this == ACCESS_DENIED;
+        }
     }
 
     /** Returns whether the log and the hard state can be used. */

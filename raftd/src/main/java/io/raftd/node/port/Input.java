@@ -221,6 +221,14 @@ public sealed interface Input {
         }
     }
 
+    /** Verifies a part of the stored log. The reply is the index at which to go on. */
+    record VerifyLog(long from, Reply<Long> reply) implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
+
     /** Reads stored log entries, starting at index {@code from}. See {@link Storage#read}. */
     record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {
         @Override

@@ -34,4 +34,6 @@ public interface InputHandler {
     void on(Input.Gone input);
 
     void on(Input.ReadLog input);
+
+    void on(Input.VerifyLog input);
 }

@@ -41,6 +41,8 @@ public record Refusal(
         INVALID,
         /** The operation failed and changed nothing. */
         FAILED,
+        /** The stored data that the request reads is damaged. */
+        DAMAGED,
         /**
          * The node accepted the request and then lost leadership. The request may still take
          * effect.

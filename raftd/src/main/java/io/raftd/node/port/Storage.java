@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All methods except {@link #close} and those that never block run on the disk thread, one call
  * at a time, and may block. A failed write or fsync throws {@link StorageFailure}. The storage must
- * not be used after such a failure, unless it {@link StorageFailure#mayBeLostFile}.
+ * not be used after such a failure, unless it {@link StorageFailure#isRepeatable}.
  */
 public interface Storage extends AutoCloseable {
     /**
@@ -66,6 +66,12 @@ public interface Storage extends AutoCloseable {
      * @throws IllegalArgumentException if {@code from} is not in the log
      */
     List<Entry> read(long from, int maxBytes);
+
+    /**
+     * Verifies a few MiB of the log's files as a start would, from that index or else from the
+     * oldest stored entry. Returns the index at which to go on.
+     */
+    long verify(long from);
 
     /**
      * Records in the log that the last batch of writes was fsynced, and zeroes the space where

@@ -3,7 +3,6 @@ package io.raftd.node.port;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.io.Serial;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,15 +35,21 @@ public final class StorageFailure extends RuntimeException {
 
     private final Kind kind;
     private final Advice advice;
+    private final boolean repeatable;
 
     public StorageFailure(Kind kind, String problem, String... next) {
         this(kind, Advice.of(problem, next), null);
     }
 
     public StorageFailure(Kind kind, Advice advice, @Nullable Throwable cause) {
+        this(kind, advice, cause, kind == Kind.CORRUPT);
+    }
+
+    public StorageFailure(Kind kind, Advice advice, @Nullable Throwable cause, boolean repeatable) {
         super(advice.toString(), cause);
         this.kind = kind;
         this.advice = advice;
+        this.repeatable = repeatable;
     }
 
     /** Fills in the directory's path wherever a step has {@link #DATA_DIR}. */
@@ -71,8 +76,11 @@ public final class StorageFailure extends RuntimeException {
         return kind;
     }
 
-    /** Returns whether a file that was deleted or cut can be the cause. */
-    public boolean mayBeLostFile() {
-        return kind == Kind.CORRUPT || getCause() instanceof NoSuchFileException;
+    /**
+     * Returns whether a file was damaged, missing or inaccessible, and no write is in doubt. The
+     * work may then be repeated after {@link Storage#checkFiles}.
+     */
+    public boolean isRepeatable() {
+        return repeatable;
     }
 }

@@ -3,7 +3,6 @@ package io.raftd.server.admin;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
@@ -22,7 +21,6 @@ import java.util.List;
  * statistics.
  */
 public final class LogRequests {
-    private static final int VERIFY_BYTES = 4 << 20;
 
     private final StatusReport report;
 
@@ -42,27 +40,11 @@ public final class LogRequests {
     }
 
     public void verify(Arrival arrival, LogVerify wire, Inbox inbox) {
-        ClientRequest<List<Entry>> pending =
-                new ClientRequest<>(arrival, Kind.LOCAL, this::verified);
-        long from = Math.max(wire.getFrom(), report.node().log().firstIndex());
-        pending.submit(inbox, new Input.ReadLog(from, VERIFY_BYTES, pending));
+        ClientRequest<Long> pending = new ClientRequest<>(arrival, Kind.LOCAL, this::verified);
+        pending.submit(inbox, new Input.VerifyLog(wire.getFrom(), pending));
     }
 
-    private ClientResponse verified(List<Entry> entries) {
-        Entry previous = null;
-        for (Entry e : entries) {
-            String defect = Entry.defect(e.buffer(), e.offset(), e.length());
-            if (defect == null && previous != null && e.previousCrc() != previous.crc()) {
-                defect = "its checksum chain does not match the previous entry";
-            }
-            if (defect != null) {
-                return ClientResponse.failed(
-                        ErrorCode.CORRUPT,
-                        report.node().self().node() + ", entry " + e.index() + ": " + defect);
-            }
-            previous = e;
-        }
-        long next = entries.get(entries.size() - 1).index() + 1;
+    private ClientResponse verified(long next) {
         return ClientResponse.of(Response.newBuilder()
                 .setLogVerified(LogVerified.newBuilder()
                         .setNext(next)

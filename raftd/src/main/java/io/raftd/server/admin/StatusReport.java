@@ -194,11 +194,12 @@ public final class StatusReport {
         }
         LostFiles lost = now.alarms().lostFiles();
         if (lost.stage() != LostFiles.Stage.NONE) {
-            AlarmCode code = lost.stage() == LostFiles.Stage.DIRECTORY
-                    ? AlarmCode.DIRECTORY_LOST
-                    : AlarmCode.FILES_LOST;
+            AlarmCode code =
+                    lost.stage().lacksDirectory() ? AlarmCode.DIRECTORY_LOST : AlarmCode.FILES_LOST;
             status.addAlarms(code.word())
                     .setLostFiles(lost.text())
+                    .setDirectoryMoved(lost.stage() == LostFiles.Stage.MOVED)
+                    .setDirectoryDenied(lost.stage() == LostFiles.Stage.DENIED)
                     .setRepairStuck(code == AlarmCode.FILES_LOST && lost.isBeyondRepair())
                     .setRepairNeedsCompaction(lost.stage() == LostFiles.Stage.NEEDS_COMPACTION);
         }

@@ -147,6 +147,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             case NOT_FOUND -> ErrorCode.NOT_FOUND;
             case INVALID -> ErrorCode.INVALID;
             case FAILED -> ErrorCode.FAILED;
+            case DAMAGED -> ErrorCode.CORRUPT;
             case UNKNOWN -> ErrorCode.UNKNOWN_OUTCOME;
         };
     }

@@ -32,9 +32,13 @@ public final class FileWarnings implements LostFiles.Listener {
         String doctor = "do not stop this node; run: raftctl doctor";
         switch (lost.stage()) {
             case NONE -> recovered();
-            case REWRITING -> warn(lost.text(), "writing the state anew from memory", keepAway);
+            case REWRITING ->
+                warn(
+                        lost.text(),
+                        "writing the state anew from memory",
+                        "check the disk, and " + keepAway);
             case STUCK, NEEDS_COMPACTION -> warn(lost.text(), "the next start would fail", doctor);
-            case DIRECTORY ->
+            case DIRECTORY, MOVED, DENIED ->
                 warn(lost.text(), "this node no longer takes part in its cluster", doctor);
         }
     }

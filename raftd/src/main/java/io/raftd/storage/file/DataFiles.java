@@ -66,6 +66,14 @@ public interface DataFiles extends Closeable {
         }
     }
 
+    /** Returns whether the directory that was opened has a file, even if it was moved since. */
+    default boolean hasWhereverItIs(String file) {
+        return false;
+    }
+
+    /** Throws AccessDeniedException unless files may be created in a directory. */
+    default void checkWritable(String directory) throws IOException {}
+
     /** Closes a file if it is open. */
     default void release(String file) throws IOException {}
 

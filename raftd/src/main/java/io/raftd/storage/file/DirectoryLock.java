@@ -11,13 +11,18 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Locks a data directory against other processes.
@@ -25,7 +30,7 @@ import java.util.regex.Pattern;
  * <p>People who see a lock error tend to delete the file named {@code lock}, and a lock on a
  * deleted file protects nothing. This class therefore locks a second, hidden file as well. Both
  * files contain the id of the process that holds the exclusive lock. The hidden one may have a note
- * of that process in a second line.
+ * of that process in further lines.
  */
 public final class DirectoryLock implements Closeable {
     public static final String FILE = "lock";
@@ -39,10 +44,16 @@ public final class DirectoryLock implements Closeable {
     /** The range that is locked. Those who stop the holder take turns by the byte after it. */
     public static final long LOCKED_BYTES = 1 << 20;
 
+    /** A process that shares a lock on this byte wants the holder to stop only if that is safe. */
+    public static final long SAFE_STOP_BYTE = LOCKED_BYTES + 1;
+
     private static final int MAX_BYTES = 1024;
-    private static final Pattern CONTENT = Pattern.compile("(\\d{1,9})\n?(.*)");
+    private static final Pattern CONTENT = Pattern.compile("(\\d{1,9})\n?(.*)", Pattern.DOTALL);
 
     private final List<FileChannel> held = new ArrayList<>();
+
+    /** The exclusively locked directory. An open directory can be searched after it was moved. */
+    private @Nullable DirectoryStream<Path> directory;
 
     /** What a lock file holds. The id is -1 if there is none. */
     public record Content(long pid, String note) {}
@@ -61,7 +72,7 @@ public final class DirectoryLock implements Closeable {
         }
     }
 
-    private static Content read(FileChannel channel) throws IOException {
+    public static Content read(FileChannel channel) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
         channel.read(bytes, 0);
         Matcher lines = CONTENT.matcher(UTF_8.decode(bytes.flip()));
@@ -71,8 +82,27 @@ public final class DirectoryLock implements Closeable {
     }
 
     /** Replaces the note of an exclusive lock. */
-    void note(String line) throws IOException {
-        held.get(1).write(UTF_8.encode(ProcessHandle.current().pid() + "\n" + line + "\n"), 0);
+    void note(String lines) throws IOException {
+        held.get(1).write(UTF_8.encode(ProcessHandle.current().pid() + "\n" + lines + "\n"), 0);
+    }
+
+    /** Returns whether another process has locked {@link #SAFE_STOP_BYTE}. */
+    synchronized boolean isSafeStopWanted() throws IOException {
+        try (FileLock free = held.get(1).tryLock(SAFE_STOP_BYTE, 1, false)) {
+            return free == null;
+        }
+    }
+
+    /** See {@link DataFiles#hasWhereverItIs}. */
+    boolean directoryHas(String file) {
+        try {
+            return directory instanceof SecureDirectoryStream<Path> open
+                    && open.getFileAttributeView(Path.of(file), BasicFileAttributeView.class)
+                            .readAttributes()
+                            .isRegularFile();
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     /** Locks the directory exclusively. Throws StorageFailure if another process has locked it. */
@@ -84,6 +114,7 @@ public final class DirectoryLock implements Closeable {
                         root.resolve(name), Set.of(CREATE, READ, WRITE), OwnerOnly.FILE);
                 lock.hold(root, channel, false);
             }
+            lock.directory = Files.newDirectoryStream(root);
             for (FileChannel channel : lock.held) {
                 channel.truncate(0);
                 channel.write(UTF_8.encode(Long.toString(ProcessHandle.current().pid())), 0);
@@ -134,6 +165,9 @@ public final class DirectoryLock implements Closeable {
     public void close() throws IOException {
         for (FileChannel channel : held) {
             channel.close();
+        }
+        if (directory != null) {
+            directory.close();
         }
     }
 }

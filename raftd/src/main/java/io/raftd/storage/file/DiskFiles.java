@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
@@ -68,6 +69,7 @@ public final class DiskFiles implements DataFiles {
     private AtomicLong bytesRead = new AtomicLong();
     private LongConsumer onRead = bytes -> {};
     private AtomicBoolean fenced = new AtomicBoolean();
+    private HiddenQuota quota;
 
     /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -106,6 +108,7 @@ public final class DiskFiles implements DataFiles {
         this.unlocked = unlocked;
         this.lock = lock;
         this.fsynced = fsynced;
+        quota = new HiddenQuota(root, System::nanoTime);
     }
 
     /**
@@ -153,13 +156,23 @@ public final class DiskFiles implements DataFiles {
     }
 
     /**
-     * Leaves a line for the processes that find the directory locked. The lock then lasts until
+     * Leaves a note for the processes that find the directory locked. The lock then lasts until
      * this process ends, so that a successor finds its other files and its ports free too. Any
      * thread may call this.
      */
-    public void note(String line) throws IOException {
+    public void note(String lines) throws IOException {
         noted = true;
-        Objects.requireNonNull(lock).note(line);
+        Objects.requireNonNull(lock).note(lines);
+    }
+
+    /** See {@link DirectoryLock#SAFE_STOP_BYTE}. Any thread may call this. */
+    public boolean isSafeStopWanted() throws IOException {
+        return Objects.requireNonNull(lock).isSafeStopWanted();
+    }
+
+    /** Returns the real path at which the directory was opened. */
+    public Path root() {
+        return root;
     }
 
     /** Creates a directory and its missing parents durably. */
@@ -200,6 +213,16 @@ public final class DiskFiles implements DataFiles {
         } catch (NoSuchFileException missing) {
             return null;
         }
+    }
+
+    @Override
+    public boolean hasWhereverItIs(String file) {
+        return lock != null && lock.directoryHas(file);
+    }
+
+    @Override
+    public void checkWritable(String directory) throws IOException {
+        root.getFileSystem().provider().checkAccess(path(directory), AccessMode.WRITE);
     }
 
     @Override
@@ -255,6 +278,7 @@ public final class DiskFiles implements DataFiles {
         if (end > f.knownSize) {
             f.knownSize = f.channel.size();
             f.resized |= end > f.knownSize;
+            quota.taken(Math.max(0, end - f.knownSize));
         }
         taking(from.remaining(), file, () -> {
             long at = position;
@@ -278,8 +302,22 @@ public final class DiskFiles implements DataFiles {
         try {
             action.run();
         } catch (IOException e) {
-            boolean full = FileProblem.isDiskFull(e) || freeBytes() < bytes;
-            throw full ? new NoSpaceException(file, e) : e;
+            throw isFull(e, bytes) ? new NoSpaceException(file, e) : e;
+        }
+    }
+
+    private boolean isFull(IOException failure, int bytes) {
+        boolean refused = FileProblem.isDiskFull(failure);
+        try {
+            long free = store.getUsableSpace();
+            if (refused) {
+                quota.refused(free - bytes);
+            }
+            return refused || free < bytes;
+        } catch (IOException unmeasured) {
+            // This must not replace the failure of a write, which is final.
+            failure.addSuppressed(unmeasured);
+            return refused;
         }
     }
 
@@ -334,6 +372,7 @@ public final class DiskFiles implements DataFiles {
         checkFence();
         release(file);
         java.nio.file.Files.delete(path(file));
+        quota.freed();
     }
 
     @Override
@@ -362,7 +401,7 @@ public final class DiskFiles implements DataFiles {
 
     @Override
     public long freeBytes() throws IOException {
-        return store.getUsableSpace();
+        return Math.min(store.getUsableSpace(), quota.freeBytes());
     }
 
     /**
@@ -381,6 +420,7 @@ public final class DiskFiles implements DataFiles {
         DiskFiles other = new DiskFiles(root, store, readOnly, true, null, nanos -> {});
         other.bytesRead = bytesRead;
         other.fenced = fenced;
+        other.quota = quota;
         return other;
     }
 

@@ -14,10 +14,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps {@link DataFiles} so that the first I/O failure is permanent: every later call throws the
- * same exception. Continuing would be unsafe, because the contents of the disk are unknown after a
- * failed write or fsync. The next fsync can succeed even though the kernel has discarded the
- * unwritten data. A missing file leaves no such doubt, and fails only the one call.
+ * Wraps {@link DataFiles} so that the first failure of a change is permanent: every later call
+ * throws the same exception. Continuing would be unsafe, because the contents of the disk are
+ * unknown after a failed write or fsync. The next fsync can succeed even though the kernel has
+ * discarded the unwritten data. A failed read, a missing file or a denied access leaves no such
+ * doubt, and fails only the one call.
  *
  * <p>Methods whose names start with {@code try} are for optional writes. They return false on a
  * full disk instead of failing.
@@ -31,6 +32,7 @@ public final class FailStopFiles implements AutoCloseable {
 
     private final DataFiles files;
     private @Nullable StorageFailure failure;
+    private @Nullable String deniedIn;
 
     public FailStopFiles(DataFiles files) {
         this.files = files;
@@ -56,16 +58,28 @@ public final class FailStopFiles implements AutoCloseable {
         }
     }
 
+    /** Fails if a change was denied, and its directory is still not writable. */
+    public void checkAccess() {
+        String directory = deniedIn;
+        if (directory != null) {
+            look("write to", directory, () -> {
+                files.checkWritable(directory);
+                return true;
+            });
+            deniedIn = null;
+        }
+    }
+
     public List<String> list(String directory) {
-        return call("list", directory, () -> files.list(directory));
+        return look("list", directory, () -> files.list(directory));
     }
 
     public long size(String file) {
-        return call("read", file, () -> files.size(file));
+        return look("read", file, () -> files.size(file));
     }
 
     public DataFiles.@Nullable Stat stat(String name) {
-        return call("look for", name, () -> Optional.ofNullable(files.stat(name)))
+        return look("look for", name, () -> Optional.ofNullable(files.stat(name)))
                 .orElse(null);
     }
 
@@ -74,7 +88,7 @@ public final class FailStopFiles implements AutoCloseable {
     }
 
     public int read(String file, long position, ByteBuffer into) {
-        return call("read", file, () -> files.read(file, position, into));
+        return look("read", file, () -> files.read(file, position, into));
     }
 
     /** Reads a whole file, or only its first {@code limit} bytes if it is longer. */
@@ -111,6 +125,22 @@ public final class FailStopFiles implements AutoCloseable {
     /** Works like {@link #write}, but returns false if the disk is full. */
     public boolean tryWrite(String file, long position, ByteBuffer from) {
         return attempt("write", file, () -> files.write(file, position, from));
+    }
+
+    /**
+     * Replaces a file at the top of the directory, atomically and durably. Returns false if the
+     * disk is full.
+     */
+    public boolean tryReplace(String file, ByteBuffer content) {
+        String temporary = file + ".tmp";
+        release(file);
+        if (!tryCreate(temporary) || !tryWrite(temporary, 0, content)) {
+            return false;
+        }
+        fsync(temporary);
+        rename(temporary, file);
+        fsyncDirectory("");
+        return true;
     }
 
     /** Fills a range of the file with zeros. Returns false if the disk is full. */
@@ -175,7 +205,7 @@ public final class FailStopFiles implements AutoCloseable {
     }
 
     public long freeBytes() {
-        return call("check the free space of", "", files::freeBytes);
+        return look("check the free space of", "", files::freeBytes);
     }
 
     public boolean reservesRoom() {
@@ -188,7 +218,7 @@ public final class FailStopFiles implements AutoCloseable {
         try {
             files.close();
         } catch (IOException e) {
-            throw failed("close", "", e);
+            throw failed("close", "", e, false);
         }
     }
 
@@ -210,27 +240,41 @@ public final class FailStopFiles implements AutoCloseable {
         });
     }
 
+    private <T> T look(String what, String file, Call<T> call) {
+        check();
+        try {
+            return call.run();
+        } catch (IOException e) {
+            throw failed(what, file, e, true);
+        }
+    }
+
     /** Runs an operation whose failure reads "cannot WHAT FILE". */
     public <T> T call(String what, String file, Call<T> call) {
         check();
         try {
             return call.run();
+        } catch (AccessDeniedException e) {
+            deniedIn = file.substring(0, Math.max(0, file.lastIndexOf('/')));
+            throw failed(what, file, e, true);
         } catch (NoSuchFileException e) {
-            throw failed(what, file, e);
+            throw failed(what, file, e, true);
         } catch (IOException e) {
-            failure = failed(what, file, e);
+            failure = failed(what, file, e, false);
             throw failure;
         }
     }
 
-    private static StorageFailure failed(String what, String file, IOException e) {
+    private static StorageFailure failed(
+            String what, String file, IOException e, boolean repeatable) {
         String name = file.isEmpty() ? "the data directory" : file;
         return new StorageFailure(
                 Kind.FAILED,
                 Advice.of(
                         "cannot " + what + " " + name + ": " + FileProblem.reason(e),
                         advice(e) + ", then start again"),
-                e);
+                e,
+                repeatable);
     }
 
     private static String advice(IOException e) {

@@ -50,6 +50,16 @@ public record SlowFiles(DataFiles files, AtomicLong delayMs, LongConsumer fsynce
     }
 
     @Override
+    public boolean hasWhereverItIs(String file) {
+        return files.hasWhereverItIs(file);
+    }
+
+    @Override
+    public void checkWritable(String directory) throws IOException {
+        files.checkWritable(directory);
+    }
+
+    @Override
     public void fence(boolean on) {
         files.fence(on);
     }

@@ -1,9 +1,11 @@
 package io.raftd.storage.log;
 
+import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.file.FailStopFiles;
 
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.util.zip.CRC32C;
 
 /**
@@ -70,17 +72,28 @@ public final class CommitHint {
         this.exists = disk.list("").contains(FILE);
     }
 
-    /** Reads the stored hint. A missing or invalid file gives an empty hint. */
+    /** Reads the stored hint. A missing, unreadable or invalid file gives an empty hint. */
     public static CommitHint open(FailStopFiles disk) {
         CommitHint hint = new CommitHint(disk);
         if (hint.exists) {
-            byte[] bytes = disk.readAll(FILE, BYTES);
+            byte[] bytes = read(disk);
             ByteBuffer b = ByteBuffer.wrap(bytes);
             if (bytes.length == BYTES && b.getInt(0) == sum(bytes) && b.getInt(4) == MAGIC) {
                 hint.found = new EntryId(b.getLong(8), b.getLong(16), b.getInt(24));
             }
         }
         return hint;
+    }
+
+    private static byte[] read(FailStopFiles disk) {
+        try {
+            return disk.readAll(FILE, BYTES);
+        } catch (StorageFailure unreadable) {
+            if (unreadable.getCause() instanceof AccessDeniedException) {
+                throw unreadable;
+            }
+            return new byte[0];
+        }
     }
 
     /** Returns whether the hint pointed to this entry at startup. If so, the entry is committed. */

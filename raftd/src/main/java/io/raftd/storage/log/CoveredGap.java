@@ -40,31 +40,28 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
             if (end == null || end.nextIndex > start.latest()) {
                 break;
             }
-            if ((end.cutOff || end.nextIndex != first) && header(names.get(i)) != null) {
+            if ((end.broken || end.nextIndex != first) && header(names.get(i)) != null) {
                 before = i;
             }
         }
         return before;
     }
 
-    private record End(long nextIndex, boolean cutOff) {}
+    private record End(long nextIndex, boolean broken) {}
 
-    /** Returns where a segment ends, or null if it has other damage than a missing end. */
-    private @Nullable End end(String name) {
+    /** Returns where the valid part of a segment ends. */
+    private End end(String name) {
         long bytes = disk.size(file(name));
         SegmentHeader header = header(name);
         if (header == null) {
-            return bytes < SegmentHeader.BYTES ? new End(0, true) : null;
+            return new End(0, true);
         }
         SegmentScanner scanner = new SegmentScanner(disk, header, header.start(), bytes);
         SegmentScanner.Found found;
         do {
             found = scanner.next();
         } while (found != SegmentScanner.Found.NOTHING);
-        if (scanner.rest().zeros()) {
-            return new End(scanner.index(), false);
-        }
-        return scanner.isCutOff() ? new End(scanner.index(), true) : null;
+        return new End(scanner.index(), !scanner.rest().zeros());
     }
 
     /** Returns null unless the header is valid, and belongs to this file and cluster. */

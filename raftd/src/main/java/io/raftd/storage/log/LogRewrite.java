@@ -29,8 +29,15 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
             try {
                 return restoreFrom(neededFrom);
             } catch (StorageFailure unreadable) {
-                if (!unreadable.mayBeLostFile()) {
+                if (!unreadable.isRepeatable()) {
                     throw unreadable;
+                }
+                if (old.stream()
+                        .filter(Segment::isLost)
+                        .allMatch(each -> each.watch().isDamaged())) {
+                    // Memory lacks these entries, so the files stay as they are for a recovery.
+                    throw new StorageFailure(
+                            unreadable.kind(), unreadable.advice(), unreadable, false);
                 }
             }
         }

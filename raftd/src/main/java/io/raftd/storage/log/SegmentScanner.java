@@ -37,7 +37,6 @@ public final class SegmentScanner {
     private @Nullable FsyncMark mark;
     private @Nullable String defect;
     private boolean wrongChecksum;
-    private boolean cutOff;
 
     /** The result of {@link #next}. */
     enum Found {
@@ -75,7 +74,6 @@ public final class SegmentScanner {
 
     Found next() {
         if (fill(Integer.BYTES) < Integer.BYTES) {
-            cutOff = position < end;
             return Found.NOTHING;
         }
         int first = ByteBuffer.wrap(buffer).getInt(at);
@@ -103,11 +101,6 @@ public final class SegmentScanner {
         return wrongChecksum;
     }
 
-    /** Returns whether the scan stopped because the file ends within a record or a mark. */
-    boolean isCutOff() {
-        return cutOff;
-    }
-
     private Found nextMark() {
         @Nullable
         FsyncMark m = fill(FsyncMark.BYTES) < FsyncMark.BYTES
@@ -115,7 +108,6 @@ public final class SegmentScanner {
                 : FsyncMark.decode(buffer, at, position);
         if (m == null || !m.equals(new FsyncMark(nonce, index - 1, chain))) {
             defect = "damaged fsync mark";
-            cutOff = end - position < FsyncMark.BYTES;
             return Found.NOTHING;
         }
         mark = m;
@@ -130,7 +122,6 @@ public final class SegmentScanner {
         defect = Entry.defect(buffer, at, available);
         if (defect != null) {
             wrongChecksum = possible && available >= length && !Entry.hasValidChecksum(buffer, at);
-            cutOff = length > end - position && length <= Entry.MAX_BYTES;
             return Found.NOTHING;
         }
         Entry e = Entry.view(buffer, at);

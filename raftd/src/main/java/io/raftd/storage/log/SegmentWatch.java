@@ -1,14 +1,17 @@
 package io.raftd.storage.log;
 
+import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.KnownFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that another program has deleted, replaced or cut the file of a segment.
+ * Notices that another program has deleted, replaced or cut the file of a segment, or that the disk
+ * has damaged it.
  *
  * <p>The size does not show a cut in the active segment, because the next write extends the file
  * again and leaves zeros behind. But a cut that loses anything loses the last nonzero bytes of the
@@ -18,10 +21,16 @@ final class SegmentWatch {
     private static final int SAMPLE_BYTES = 8;
     private static final int MAX_SAMPLES = 16_384;
 
+    /** After so many failed reads in a row, a file is lost even if a check can read it. */
+    private static final int MAX_FAILURES = 3;
+
     private final FailStopFiles disk;
     private final KnownFile file;
     private final List<Sample> samples = new ArrayList<>();
+    private @Nullable Runnable failedRead;
     private @Nullable String loss;
+    private boolean damaged;
+    private int failures;
 
     private record Sample(long position, ByteBuffer bytes) {}
 
@@ -62,10 +71,45 @@ final class SegmentWatch {
      */
     void check(long bytes, boolean growing) {
         loss = loss == null ? file.loss(disk, bytes) : loss;
-        if (loss == null && !samples.stream().allMatch(this::isThere)) {
-            loss = file.changed();
+        if (loss == null) {
+            readBack();
         }
         samples.subList(0, Math.max(0, samples.size() - (growing ? 1 : 0))).clear();
+    }
+
+    private void readBack() {
+        try {
+            if (!samples.stream().allMatch(this::isThere)) {
+                loss = file.changed();
+            } else if (failedRead != null) {
+                failedRead.run();
+            }
+        } catch (StorageFailure unreadable) {
+            loss = unreadable.advice().problem();
+            damaged = true;
+        }
+        failedRead = null;
+    }
+
+    /** Runs a read of the file. If it fails, and again in the next check, the file is lost. */
+    <T> T reading(Supplier<T> read) {
+        try {
+            T found = read.get();
+            failures = 0;
+            return found;
+        } catch (StorageFailure unreadable) {
+            failedRead = ++failures < MAX_FAILURES
+                    ? read::get
+                    : () -> {
+                        throw unreadable;
+                    };
+            throw unreadable;
+        }
+    }
+
+    /** Returns whether the file is lost although it is in place, with its whole length. */
+    boolean isDamaged() {
+        return damaged;
     }
 
     private boolean isThere(Sample sample) {

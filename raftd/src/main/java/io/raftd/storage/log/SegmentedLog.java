@@ -303,7 +303,7 @@ public final class SegmentedLog {
         deleteAfter(from);
         Segment segment = active();
         segment.watch().check(segment.tail(), false);
-        Slot place = scanTo(segment, from).place();
+        Slot place = place(from);
         disk.truncate(segment.file(), place.position());
         disk.fsync(segment.file());
         segment.cut(place);
@@ -385,19 +385,23 @@ public final class SegmentedLog {
         }
         List<Entry> entries = new ArrayList<>();
         int room = maxBytes;
-        for (int i = holding(from); i < segments.size(); i++) {
-            Segment segment = segments.get(i);
-            SegmentScanner scanner = scanTo(segment, Math.max(from, segment.firstIndex()));
-            while (scanner.index() < segment.nextIndex()) {
-                Entry entry = scanner.nextRecord();
+        for (long next = from; next <= last; next = from + entries.size()) {
+            for (Entry entry :
+                    new LiveSegmentReader(disk, segments.get(holding(next))).read(next, room)) {
                 if (entry.length() > room && !entries.isEmpty()) {
                     return entries;
                 }
-                entries.add(SegmentScanner.copy(entry));
+                entries.add(entry);
                 room -= entry.length();
             }
         }
         return entries;
+    }
+
+    /** See {@link io.raftd.node.port.Storage#verify}. */
+    public long verify(long from) {
+        long start = Math.min(Math.max(from, firstIndex()), active().nextIndex());
+        return new LiveSegmentReader(disk, segments.get(holding(start))).verify(start);
     }
 
     /** Returns the list position of the segment that holds {@code index}. */
@@ -407,16 +411,6 @@ public final class SegmentedLog {
             i--;
         }
         return i;
-    }
-
-    /** Returns a scanner positioned before {@code index}, which may be the segment's end. */
-    private SegmentScanner scanTo(Segment segment, long index) {
-        SegmentScanner scanner =
-                new SegmentScanner(disk, segment.header(), segment.slot(index), segment.tail());
-        while (scanner.index() < index) {
-            scanner.nextRecord();
-        }
-        return scanner;
     }
 
     /**
@@ -537,7 +531,7 @@ public final class SegmentedLog {
 
     /** Returns the place just before a stored entry. */
     Slot place(long index) {
-        return scanTo(segments.get(holding(index)), index).place();
+        return new LiveSegmentReader(disk, segments.get(holding(index))).place(index);
     }
 
     public long firstIndex() {

@@ -117,6 +117,11 @@ public final class CrashableFiles implements DataFiles {
         existing(file).cutByAnother(share);
     }
 
+    /** Flips a bit of a file in place, or makes that byte unreadable. */
+    public void rot(String file, int at, boolean unreadable) {
+        existing(file).rot(at, unreadable);
+    }
+
     /** Durably replaces all files. */
     public void replace(SortedMap<String, byte[]> image) {
         names.removeFiles();
@@ -218,6 +223,9 @@ public final class CrashableFiles implements DataFiles {
         faults.before(Operation.READ, file);
         FileBytes bytes = names.get(file).visible();
         int length = (int) Math.min(into.remaining(), Math.max(0, bytes.size() - position));
+        if (!names.get(file).isReadable(position, length)) {
+            throw new IOException("Input/output error");
+        }
         if (length > 0) {
             into.put(bytes.view().slice((int) position, length));
         }

@@ -32,6 +32,9 @@ final class FileContent {
 
     private boolean cutByAnother;
 
+    /** The position of a byte that cannot be read, or -1. */
+    private int unreadableAt = -1;
+
     /** The array that a test may edit, and that a copy therefore must not share. */
     private byte[] exposed = new byte[0];
 
@@ -49,6 +52,7 @@ final class FileContent {
         copy.unsynced.addAll(unsynced);
         copy.sizePending = sizePending;
         copy.cutByAnother = cutByAnother;
+        copy.unreadableAt = unreadableAt;
         return copy;
     }
 
@@ -106,6 +110,20 @@ final class FileContent {
         truncate((int) (used * share));
         fsync();
         cutByAnother = true;
+    }
+
+    void rot(int at, boolean unreadable) {
+        if (unreadable) {
+            unreadableAt = at;
+        } else {
+            Change flip = new Change(at, new byte[] {(byte) (visible.view().get(at) ^ 1)}, false);
+            flip.applyTo(visible);
+            flip.applyTo(durable);
+        }
+    }
+
+    boolean isReadable(long from, int length) {
+        return unreadableAt < from || unreadableAt >= from + length;
     }
 
     boolean wasCutByAnother() {
