@@ -45,7 +45,6 @@ import io.raftd.server.access.PasswordLogins;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
 import io.raftd.storage.journal.JournalDirectory;
-import io.raftd.text.Advice;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.LinkFaults;
@@ -96,6 +95,7 @@ final class Daemon {
     private final Listener listener;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private volatile boolean repairing;
+    private volatile LostFiles lostFiles = LostFiles.NONE;
 
     /**
      * The node's metrics and fault injection.
@@ -283,6 +283,7 @@ final class Daemon {
 
     private void afterTurn() {
         repairing = node.isRepairing();
+        lostFiles = node.lostFiles();
         assembly.afterTurn(clients::flush);
         if (node.isRemoved()) {
             nodeLoop.stop();
@@ -297,6 +298,17 @@ final class Daemon {
     CompletableFuture<Void> stop() {
         loop.execute(() -> assembly.stop(new Parts()));
         return stopped;
+    }
+
+    /** See {@link NodeAssembly#checkFiles}. Any thread may call this. */
+    CompletableFuture<Void> checkFiles() {
+        return CompletableFuture.supplyAsync(assembly::checkFiles, loop)
+                .thenCompose(check -> check);
+    }
+
+    /** Returns what the last turn knew of lost files. Any thread may call this. */
+    LostFiles lostFiles() {
+        return lostFiles;
     }
 
     /** See {@link Node#isRepairing}. Any thread may call this. */
@@ -409,14 +421,6 @@ final class Daemon {
         @Override
         public void close() {
             nodeLoop.stop();
-            LostFiles lost = status().alarms().lostFiles();
-            if (lost.isBeyondRepair()) {
-                log.error(
-                        "{}",
-                        Advice.of(
-                                "stopping without a complete data directory: " + lost.text(),
-                                "before you stop another node: raftctl doctor"));
-            }
             clients.close();
             etcd.close();
             links.close();

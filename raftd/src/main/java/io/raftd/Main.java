@@ -61,8 +61,8 @@ public final class Main {
             }
             options = options(invocation);
             if (invocation.verb() == Verb.STOP) {
-                StopCommand stop =
-                        new StopCommand(DaemonConfig.data(options), invocation.timeout());
+                StopCommand stop = new StopCommand(
+                        DaemonConfig.data(options), invocation.timeout(), invocation.force());
                 System.out.println(TerminalText.escape(stop.run()));
                 return ExitCode.STOPPED;
             }

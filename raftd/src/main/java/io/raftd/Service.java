@@ -30,6 +30,7 @@ import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.NodeMonitor;
 import io.raftd.monitoring.NodeSampler;
 import io.raftd.monitoring.SystemdNotifier;
+import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
@@ -58,6 +59,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,6 +103,7 @@ final class Service {
     private volatile boolean reloadRequested;
 
     private final Object noting = new Object();
+    private @Nullable RunState state;
     private final MarkerFile pid;
     private final MarkerFile ready;
 
@@ -143,7 +146,7 @@ final class Service {
             return ExitCode.STOPPED;
         }
         directory = disk;
-        note(Phase.STARTING);
+        note(starting -> starting);
         diagnostics.openFile();
         NativeLibraries.unpackInto(config.data());
         ignored.forEach((signal, action) -> IgnoredSignals.handle(signal, action, config.data()));
@@ -182,12 +185,13 @@ final class Service {
     }
 
     /** Tells {@code raftd start} and {@code raftd stop} how far the node has come. */
-    private void note(Phase reached) {
+    private void note(UnaryOperator<RunState> change) {
         try {
             synchronized (noting) {
-                Phase phase = stopping.get() ? Phase.STOPPING : reached;
-                Objects.requireNonNull(directory)
-                        .note(RunState.of(phase, config).note());
+                DiskFiles files = Objects.requireNonNull(directory);
+                state = change.apply(
+                        state == null ? RunState.starting(config, files.root()) : state);
+                files.note(state.note());
             }
         } catch (IOException e) {
             log.warn("cannot write to the lock of {}: {}", config.data(), FileProblem.reason(e));
@@ -317,7 +321,7 @@ final class Service {
         System.out.print(SystemdJournal.STDOUT.mark(Level.INFO, line + "\n"));
         ready.write(line);
         diagnostics.started();
-        note(Phase.READY);
+        note(old -> old.reach(Phase.READY));
     }
 
     private String readyLine(NodeStatus status) {
@@ -347,7 +351,8 @@ final class Service {
     /**
      * Handles a stop signal. The first signal stops the node gracefully. A second signal ends the
      * process at once. During start-up even the first signal ends the process at once, because the
-     * process has not acknowledged any request yet.
+     * process has not acknowledged any request yet. The signal of {@code raftd stop} may be
+     * refused.
      */
     private void stop(ExitCode atOnce) {
         Daemon running = daemon;
@@ -355,27 +360,66 @@ final class Service {
             haltEarly();
             return;
         }
-        if (!stopping.compareAndSet(false, true)) {
+        if (stopping.get()) {
             exit.complete(atOnce);
-            return;
+        } else if (isSafeStopWanted()) {
+            await(running, running.checkFiles(), () -> stopIfSafe(running));
+        } else if (!beginStop(running)) {
+            exit.complete(atOnce);
         }
-        monitors.forEach(NodeMonitor::stopping);
-        awaitStop(running, running.stop());
-        note(Phase.STOPPING);
     }
 
-    private void awaitStop(Daemon running, CompletableFuture<Void> stopped) {
-        stopped.copy().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
+    private boolean isSafeStopWanted() {
+        try {
+            return Objects.requireNonNull(directory).isSafeStopWanted();
+        } catch (IOException e) {
+            log.warn("cannot test the lock of {}: {}", config.data(), FileProblem.reason(e));
+            return false;
+        }
+    }
+
+    private void stopIfSafe(Daemon running) {
+        LostFiles lost = running.lostFiles();
+        if (lost.isBeyondRepair()) {
+            log.warn("refused raftd stop: {}", lost.text());
+            note(old -> old.object(lost.text()));
+        } else {
+            beginStop(running);
+        }
+    }
+
+    /** Returns false if a stop has begun before. */
+    private boolean beginStop(Daemon running) {
+        if (!stopping.compareAndSet(false, true)) {
+            return false;
+        }
+        monitors.forEach(NodeMonitor::stopping);
+        await(running, running.stop(), () -> {
+            LostFiles lost = running.lostFiles();
+            if (lost.isBeyondRepair()) {
+                note(old -> old.reach(Phase.STOPPING).object(lost.text()));
+                exit.completeExceptionally(ExitException.incomplete(lost.text()));
+            } else {
+                exit.complete(ExitCode.STOPPED);
+            }
+        });
+        note(old -> old.reach(Phase.STOPPING));
+        return true;
+    }
+
+    /** Runs {@code then} on a new thread once a step of a stop has ended, or has taken too long. */
+    private void await(Daemon running, CompletableFuture<Void> step, Runnable then) {
+        step.copy().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
             if (late != null && running.isRepairing()) {
                 log.warn("still writing lost files anew; a second signal would leave them lost");
                 monitors.forEach(NodeMonitor::stopDelayed);
-                awaitStop(running, stopped);
+                await(running, step, then);
                 return;
             }
             if (late != null) {
                 log.warn("the disk is still busy after {} ms; exiting anyway", STOP_MS);
             }
-            exit.complete(ExitCode.STOPPED);
+            DaemonThreads.named("raftd-stop").newThread(then).start();
         });
     }
 

@@ -163,6 +163,15 @@ class LostFilesIT {
                 .contains("begins at revision " + revision);
     }
 
+    private void stopWithoutDirectory(String id) {
+        cluster.get(id).signal("TERM");
+        cluster.get(id).awaitEnd(65);
+        assertThat(cluster.get(id).stderr().lines())
+                .last()
+                .asString()
+                .contains("the data directory was deleted");
+    }
+
     private void removeDirectories(List<String> ids) throws IOException {
         for (String id : ids) {
             LiveCluster.delete(
@@ -170,9 +179,12 @@ class LostFilesIT {
         }
         for (String id : ids) {
             await().atMost(BOUND)
-                    .until(() -> cluster.inside("health")
-                            .out()
-                            .contains(id + " has its data only in memory"));
+                    .until(
+                            () -> cluster.inside("health")
+                                    .out()
+                                    .contains(
+                                            id
+                                                    + " has its data only in memory: the data directory was deleted"));
         }
     }
 
@@ -192,7 +204,7 @@ class LostFilesIT {
                             .exit())
                     .isNotZero();
             assertThat(cluster.ctl("doctor").out()).contains("member replace " + lost + " " + lost);
-            cluster.get(lost).stop();
+            stopWithoutDirectory(lost);
             assertThat(cluster.get(lost).data()).doesNotExist();
             cluster.get(lost).start();
             cluster.succeed("member", "replace", lost, lost, "--yes");
@@ -219,7 +231,7 @@ class LostFilesIT {
             String backup = cluster.directory().resolve("rescue.snap").toString();
             cluster.succeed("snapshot", "save", backup, "--stale");
             for (String id : cluster.nodes()) {
-                cluster.get(id).stop();
+                stopWithoutDirectory(id);
                 assertThat(cluster.get(id).data()).doesNotExist();
             }
             LiveNode first = cluster.get("n1");

@@ -1,6 +1,7 @@
 package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.cluster.TestHost;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code raftd start} and {@code raftd stop}, and the files that scripts give a node. */
@@ -114,6 +116,45 @@ class StartStopIT extends ScriptedNode {
         succeed("printf '%s\\nSTOPPING n1\\n' $(cat pid) >n1/.raftd");
         assertFails(STOP + " --timeout 200ms", 64, "still holds");
         assertFails("rm n1/lock n1/.raftd; " + STOP, 64, "were deleted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm -r n1/*", "mv n1 old; rm -r old; mkdir n1"})
+    void lastCopyIsGivenUpOnlyByForce(String accident) {
+        succeed(start + " && raftctl kv put precious 1 --timeout 50s");
+        String backup = "raftctl -e " + address + " snapshot save rescue.snap --stale";
+        assertFails(accident + "; " + STOP, 64, backup);
+        assertFails(STOP, 64, backup);
+        assertThat(succeed(backup + " -q >&2 && raftctl kv get precious --snapshot rescue.snap")
+                        .out())
+                .startsWith("1");
+        assertThat(run("raftctl doctor").out()).doesNotContain(" back");
+        assertThat(succeed(STOP + " --force").out()).startsWith("stopped process");
+        assertThat(nodes()).isEmpty();
+    }
+
+    @Tag("gate")
+    @ParameterizedTest
+    @CsvSource({
+        "mv srv/n1 old, mv old srv/n1, data directory of n1 back",
+        "chmod 0 srv, chmod 700 srv, give n1 access",
+        "chmod 0 srv/n1/log, chmod 700 srv/n1/log, give n1 access",
+        "chmod 500 srv/n1/log; rm srv/n1/log/*, chmod 700 srv/n1/log, give n1 access"
+    })
+    void nodeWaitsForItsDirectoryAndDoctorAdvisesNoMore(String accident, String cure, String advice)
+            throws IOException {
+        TestHost.needsMounts();
+        succeed("setpriv --bounding-set -all " + start.replace("--data n1", "--data srv/n1")
+                + " && raftctl kv put precious 1 --timeout 50s");
+        run(accident + "; raftctl kv put during 1 --timeout 2s");
+        assertFails("raftd stop --data srv/n1", 64, "still runs");
+        await().atMost(ProcessCluster.BOUND)
+                .untilAsserted(() -> assertThat(run("raftctl doctor").out())
+                        .contains(advice)
+                        .doesNotContain("snapshot restore"));
+        succeed(
+                cure
+                        + " && raftctl wait healthy && raftctl kv put after 1 && raftctl kv get precious && raftd stop --data srv/n1");
     }
 
     @Test

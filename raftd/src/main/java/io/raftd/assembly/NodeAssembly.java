@@ -25,6 +25,8 @@ import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.trace.WriteTracer;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ public final class NodeAssembly {
     private final RequestDispatcher requests;
     private MemoryPlan memory;
     private @Nullable Shutdown shutdown;
+    private @Nullable CompletableFuture<Void> fileCheck;
 
     public NodeAssembly(
             StoredData stored, NodeSetup setup, NodeResources resources, NodeHost host) {
@@ -190,9 +193,21 @@ public final class NodeAssembly {
             archive.prune(host.wallTimeMs());
         }
         recorder.afterTurn(node);
+        if (fileCheck != null && node.canStop()) {
+            fileCheck.complete(null);
+            fileCheck = null;
+        }
         if (shutdown != null) {
             shutdown.afterTurn();
         }
+    }
+
+    /** Checks and repairs the files as a stop does, while the node goes on serving. */
+    public CompletableFuture<Void> checkFiles() {
+        node.checkFilesBeforeStop();
+        host.requestTurn();
+        fileCheck = Objects.requireNonNullElseGet(fileCheck, CompletableFuture::new);
+        return fileCheck;
     }
 
     /** Begins a graceful stop, unless one is under way. */

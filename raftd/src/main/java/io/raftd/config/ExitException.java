@@ -85,4 +85,12 @@ public final class ExitException extends RuntimeException {
     public ExitCode code() {
         return code;
     }
+
+    /** Returns the failure of a node that has stopped with data that was only in its memory. */
+    public static ExitException incomplete(String loss) {
+        return new ExitException(
+                ExitCode.CORRUPT,
+                "stopped without a complete data directory: " + loss,
+                "before you stop another node: raftctl doctor");
+    }
 }

@@ -31,6 +31,7 @@ public final class Flags {
     private static final String CONFIG = "--config";
     static final String DETACH = "--detach";
     private static final String TIMEOUT = "--timeout";
+    private static final String FORCE = "--force";
     private static final String DEFAULT_TIMEOUT = "60s";
     private static final String[] EXAMPLES = {
         "",
@@ -76,7 +77,8 @@ public final class Flags {
             boolean detach,
             Map<Setting, String> flags,
             @Nullable Path config,
-            Duration timeout) {}
+            Duration timeout,
+            boolean force) {}
 
     public Flags(String version) {
         CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
@@ -124,6 +126,11 @@ public final class Flags {
                     .build());
         }
         if (verb == Verb.STOP) {
+            spec.addOption(OptionSpec.builder(FORCE)
+                    .arity("0")
+                    .type(boolean.class)
+                    .description("Stop even a node that has its data only in memory.")
+                    .build());
             spec.addOption(OptionSpec.builder(TIMEOUT)
                     .paramLabel("DURATION")
                     .type(String.class)
@@ -199,7 +206,8 @@ public final class Flags {
                 verb == Verb.START || value(parsed, DETACH) != null,
                 flags,
                 config == null ? null : file(config),
-                timeout(Objects.requireNonNullElse(value(parsed, TIMEOUT), DEFAULT_TIMEOUT)));
+                timeout(Objects.requireNonNullElse(value(parsed, TIMEOUT), DEFAULT_TIMEOUT)),
+                value(parsed, FORCE) != null);
     }
 
     /** Returns the value of a flag. The flag may come before or after the verb. */

@@ -45,6 +45,33 @@ record DirectoryHolder(
         return null;
     }
 
+    /** Returns the node that ran on a directory before that was moved or deleted, or null. */
+    static @Nullable DirectoryHolder formerOf(Path data) throws IOException {
+        Path real = data.toFile().getCanonicalFile().toPath();
+        for (LocalProcess owner : FileLocks.owners()) {
+            Optional<Path> lock = owner.isNode()
+                    ? owner.descriptor(open -> wasLockOf(real, open) && owner.hasOurRoot())
+                    : Optional.empty();
+            if (lock.isPresent()) {
+                return new DirectoryHolder(lock.get(), owner, noteOf(lock.get()));
+            }
+        }
+        return null;
+    }
+
+    private static boolean wasLockOf(Path directory, Path descriptor) throws IOException {
+        Path lock = DirectoryLock.files(directory).get(0);
+        Path target = Path.of(
+                Files.readSymbolicLink(descriptor).toString().replaceFirst(" \\(deleted\\)$", ""));
+        RunState state = target.endsWith(directory.relativize(lock)) ? noteOf(descriptor) : null;
+        return target.equals(lock)
+                || state != null && state.directory().equals(RunState.nameOf(directory));
+    }
+
+    private static @Nullable RunState noteOf(Path lock) throws IOException {
+        return RunState.parse(DirectoryLock.read(lock).note());
+    }
+
     /** Returns whether the owner has opened this lock in another directory, as after cp -al. */
     private static boolean isCopy(Path lock, LocalProcess owner) throws IOException {
         return (int) Files.getAttribute(lock, "unix:nlink") > 1

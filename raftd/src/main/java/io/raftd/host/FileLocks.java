@@ -51,15 +51,9 @@ final class FileLocks {
         }
     }
 
-    /** Returns a process with a lock that has a deleted file of this real path open. */
-    static Optional<LocalProcess> ownerOfDeleted(Path file) throws IOException {
-        Path link = Path.of(file + " (deleted)");
-        return all().stream()
-                .map(Lock::owner)
-                .distinct()
-                .filter(owner ->
-                        owner.hasOpen(open -> Files.readSymbolicLink(open).equals(link)))
-                .findFirst();
+    /** Returns the processes that have locked any file. */
+    static List<LocalProcess> owners() throws IOException {
+        return all().stream().map(Lock::owner).distinct().toList();
     }
 
     private static String deviceName(long device) {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -48,17 +49,28 @@ record LocalProcess(ProcessHandle handle) {
     }
 
     boolean hasOpen(DescriptorTest wanted) {
+        return descriptor(wanted).isPresent();
+    }
+
+    Optional<Path> descriptor(DescriptorTest wanted) {
         try (Stream<Path> descriptors = Files.list(file("fd"))) {
-            return descriptors.anyMatch(descriptor -> {
-                try {
-                    return wanted.test(descriptor);
-                } catch (IOException closed) {
-                    return false;
-                }
-            });
+            return descriptors
+                    .filter(descriptor -> {
+                        try {
+                            return wanted.test(descriptor);
+                        } catch (IOException closed) {
+                            return false;
+                        }
+                    })
+                    .findFirst();
         } catch (IOException | UncheckedIOException goneOrForeign) {
-            return false;
+            return Optional.empty();
         }
+    }
+
+    /** Returns false for a process in a container, where the same path means another file. */
+    boolean hasOurRoot() throws IOException {
+        return Files.isSameFile(file("root"), Path.of("/"));
     }
 
     /** Returns the directory of an open file, also if the process has mounts of its own. */

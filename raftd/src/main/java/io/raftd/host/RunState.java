@@ -1,6 +1,10 @@
 package io.raftd.host;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.raftd.config.DaemonConfig;
+import java.nio.file.Path;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Releases before 1.2.0 note nothing.
  *
  * @param node the node's id and addresses
+ * @param directory stands for the path at which the node has opened its directory; empty in 1.2.0
+ * @param objections how often a stop has found that the directory lacks data
+ * @param loss what the last of those stops has found
  */
-public record RunState(Phase phase, String node) {
-    private static final Pattern NOTE = Pattern.compile("(STARTING|READY|STOPPING) +(.+)");
+public record RunState(Phase phase, String node, String directory, int objections, String loss) {
+    private static final Pattern NOTE =
+            Pattern.compile("(STARTING|READY|STOPPING) +(.+)(?:\n(\\S+) (\\d{1,9}) (.*))?");
 
     /** How far the process has come. */
     public enum Phase {
@@ -21,22 +29,56 @@ public record RunState(Phase phase, String node) {
         STOPPING
     }
 
-    public static RunState of(Phase phase, DaemonConfig config) {
+    public static RunState starting(DaemonConfig config, Path realDirectory) {
+        return new RunState(Phase.STARTING, describe(config), nameOf(realDirectory), 0, "");
+    }
+
+    static String describe(DaemonConfig config) {
         DaemonConfig.Addresses addresses = config.addresses();
         boolean differs = addresses.advertised() && !addresses.advertise().equals(config.listen());
-        return new RunState(
-                phase,
-                config.id() + " at " + config.listen()
-                        + (differs ? " (advertised as " + addresses.advertise() + ")" : ""));
+        return config.id() + " at " + config.listen()
+                + (differs ? " (advertised as " + addresses.advertise() + ")" : "");
+    }
+
+    /** A path itself can be long, and have several lines. */
+    static String nameOf(Path realDirectory) {
+        return UUID.nameUUIDFromBytes(realDirectory.toString().getBytes(UTF_8)).toString();
     }
 
     static @Nullable RunState parse(String note) {
         Matcher parts = NOTE.matcher(note);
-        return parts.matches() ? new RunState(Phase.valueOf(parts.group(1)), parts.group(2)) : null;
+        if (!parts.lookingAt()) {
+            return null;
+        }
+        Phase phase = Phase.valueOf(parts.group(1));
+        return parts.group(3) == null
+                ? new RunState(phase, parts.group(2), "", 0, "")
+                : new RunState(
+                        phase,
+                        parts.group(2),
+                        parts.group(3),
+                        Integer.parseInt(parts.group(4)),
+                        parts.group(5));
     }
 
-    /** Returns one line, whose length is the same in each phase. */
+    /** Returns the state in a later phase. A phase that has passed changes nothing. */
+    public RunState reach(Phase next) {
+        return next.compareTo(phase) < 0
+                ? this
+                : new RunState(next, node, directory, objections, loss);
+    }
+
+    public RunState object(String lost) {
+        return new RunState(phase, node, directory, objections + 1, lost);
+    }
+
+    /** Returns the address that the node advertises. */
+    String address() {
+        return node.substring(node.lastIndexOf(' ') + 1).replace(")", "");
+    }
+
+    /** Returns two lines. The length of the first is the same in each phase. */
     public String note() {
-        return "%-8s %s".formatted(phase, node);
+        return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss;
     }
 }

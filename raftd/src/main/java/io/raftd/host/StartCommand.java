@@ -99,7 +99,7 @@ public final class StartCommand {
         if (state == null) {
             return ownsDirectory() && config.isNamed(PortProbe.node(config.bindAddress()));
         }
-        String wanted = RunState.of(state.phase(), config).node();
+        String wanted = RunState.describe(config);
         if (!state.node().equals(wanted)) {
             throw new ExitException(
                     ExitCode.IN_USE,

@@ -1,30 +1,40 @@
 package io.raftd.host;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.files.FileProblem;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftd stop}, which ends the node that holds a data directory. */
+/**
+ * Implements {@code raftd stop}, which ends the node that holds a data directory.
+ *
+ * <p>Unless it is forced, the command holds {@link DirectoryLock#SAFE_STOP_BYTE} while it sends
+ * SIGTERM. The node then checks its files first. If they lack data that it has in memory, it goes
+ * on running, and notes an objection in its {@link RunState}.
+ */
 public final class StopCommand {
     private static final String AS_OWNER = "run this command as the node's user, or as root";
 
     private final Path data;
     private final Duration timeout;
+    private final boolean force;
 
-    public StopCommand(Path data, Duration timeout) {
+    public StopCommand(Path data, Duration timeout, boolean force) {
         this.data = data;
         this.timeout = timeout;
+        this.force = force;
     }
 
     /**
@@ -52,16 +62,27 @@ public final class StopCommand {
         }
         holder.requireAwake(data);
         boolean isNode = process.isNode();
-        // A second signal would cut a graceful stop short. So only one command sends it.
-        try (FileChannel turn = holder.state() != null && Files.isWritable(holder.lock())
-                ? FileChannel.open(holder.lock(), StandardOpenOption.WRITE)
-                : null) {
+        boolean takesTurns = holder.state() != null && Files.isWritable(holder.lock());
+        try (FileChannel lock =
+                FileChannel.open(holder.lock(), takesTurns ? Set.of(READ, WRITE) : Set.of(READ))) {
+            if (!force && holder.state() != null) {
+                lock.lock(DirectoryLock.SAFE_STOP_BYTE, 1, true);
+            }
+            // A second signal would cut a graceful stop short. So only one command sends it.
             boolean first =
-                    turn == null || turn.tryLock(DirectoryLock.LOCKED_BYTES, 1, false) != null;
+                    !takesTurns || lock.tryLock(DirectoryLock.LOCKED_BYTES, 1, false) != null;
             if (isNode && first && !holder.is(RunState.Phase.STOPPING)) {
                 signal(process);
             }
-            awaitEnd(holder, process, isNode);
+            Polling polling = new Polling(timeout);
+            while (!process.isGone()) {
+                holder.requireAwake(data);
+                requireNoObjection(holder.state(), lock);
+                if (!polling.pause()) {
+                    throw late(process, isNode);
+                }
+            }
+            requireNoObjection(holder.state(), lock);
         }
         return isNode ? "stopped " + process + " on " + data : "no node runs on " + data;
     }
@@ -74,14 +95,25 @@ public final class StopCommand {
         }
     }
 
-    private void awaitEnd(DirectoryHolder holder, LocalProcess process, boolean isNode) {
-        Polling polling = new Polling(timeout);
-        while (!process.isGone()) {
-            holder.requireAwake(data);
-            if (!polling.pause()) {
-                throw late(process, isNode);
-            }
+    private void requireNoObjection(@Nullable RunState before, FileChannel lock)
+            throws IOException {
+        RunState now = RunState.parse(DirectoryLock.read(lock).note());
+        if (force || before == null || now == null || now.objections() <= before.objections()) {
+            return;
         }
+        throw now.phase() == RunState.Phase.STOPPING
+                ? ExitException.incomplete(now.loss())
+                : refusal(now.node(), now, now.loss());
+    }
+
+    private static ExitException refusal(String node, @Nullable RunState state, String loss) {
+        String raftctl = "raftctl " + (state == null ? "" : "-e " + state.address() + " ");
+        return failure(
+                node + " still runs, because its memory may have the last copy of the data: "
+                        + loss,
+                "save that copy: " + raftctl + "snapshot save rescue.snap --stale",
+                "for the way out: " + raftctl + "doctor",
+                "to stop the node anyway, add --force");
     }
 
     private ExitException late(LocalProcess process, boolean isNode) {
@@ -98,17 +130,16 @@ public final class StopCommand {
                         "to see what it is: ps -f -p " + process.pid());
     }
 
-    /** A node whose directory was deleted may have the last copy of the data in its memory. */
     private String withoutHolder() throws IOException {
-        for (Path lock : DirectoryLock.files(data.toFile().getCanonicalFile().toPath())) {
-            Optional<LocalProcess> node =
-                    FileLocks.ownerOfDeleted(lock).filter(LocalProcess::isNode);
-            if (node.isPresent()) {
-                throw failure(
-                        node.get() + " still runs, but its files in " + data + " were deleted",
-                        "ask raftctl doctor whether the data in its memory is needed",
-                        "to stop it: kill " + node.get().pid());
-            }
+        DirectoryHolder former = DirectoryHolder.formerOf(data);
+        if (former != null && force) {
+            return stop(former);
+        }
+        if (former != null) {
+            throw refusal(
+                    String.valueOf(former.process()),
+                    former.state(),
+                    "its files in " + data + " were deleted or moved");
         }
         return "no node runs on " + data + (Files.exists(data) ? "" : ", which does not exist");
     }

@@ -238,6 +238,10 @@ public final class Node {
         return cluster != null && cluster.repair.isRepairing();
     }
 
+    public LostFiles lostFiles() {
+        return cluster == null ? LostFiles.NONE : cluster.repair.status();
+    }
+
     /** Sets the observer of all later turns. */
     public void observe(TurnObserver next) {
         observer = next;
