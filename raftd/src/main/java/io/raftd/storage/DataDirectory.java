@@ -55,7 +55,7 @@ public final class DataDirectory implements Storage {
     private final Supplier<UUID> uuids;
     private final CommitHint hint;
     private final IdentityFile identity;
-    private final Archive archive;
+    private final ArchiveDirectory archive;
     private final DiskRoom room;
     private final HistoryDirectory history;
     private final DirectoryGuard guard;
@@ -453,6 +453,7 @@ public final class DataDirectory implements Storage {
 
     @Override
     public FileCheck checkFiles() {
+        formed().suspect(archive.takeUnreadableSegment());
         FileCheck found = guard.check(Objects.requireNonNull(hardState), formed());
         if (!guard.isDirectoryLost()) {
             hint.check();
@@ -489,7 +490,6 @@ public final class DataDirectory implements Storage {
     @Override
     public void retire() {
         disk.check();
-        formed();
         if (!checkFiles().verdict().lacksDirectory()) {
             identity.change(disk, Identity::retired);
         }

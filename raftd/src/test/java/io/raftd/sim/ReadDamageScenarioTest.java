@@ -15,6 +15,7 @@ import io.raftd.node.port.StateMachine.Result;
 import io.raftd.testing.TestRun;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,6 +101,18 @@ class ReadDamageScenarioTest {
         for (String file : List.of("identity", "hardstate", "commit")) {
             cluster.leader().files().rot(file, 20, unreadable);
         }
+        assertRepaired(cluster);
+    }
+
+    @Test
+    void oneFailedReadMendsAllSegments() {
+        Scenario cluster = new Scenario(SimPlan.withShortTail(1, 1));
+        SimNode node = cluster.leader();
+        fill(cluster, 50, 3000);
+        cluster.run(SECOND);
+        assertThat(node.files().list("log")).hasSizeGreaterThan(1);
+        node.files().list("log").forEach(name -> node.files().rot("log/" + name, 5000, false));
+        assertThat(isLogIntact(cluster, node)).isFalse();
         assertRepaired(cluster);
     }
 }

@@ -3,12 +3,14 @@ package io.raftd.storage;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.FileCheck.Verdict;
 import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.SnapshotPoint;
@@ -232,5 +234,15 @@ class LostFilesTest {
     void directoryThatWasMovedAndThenDeletedCannotComeBack() throws IOException {
         LiveCluster.delete(Files.move(root, temp.resolve("moved")));
         assertThat(storage.checkFiles().verdict()).isEqualTo(Verdict.DIRECTORY_LOST);
+    }
+
+    @Test
+    void damageThatAReaderOfThePastFindsIsRepairedToo() throws IOException {
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[4500] ^= 1;
+        Files.write(segment, bytes);
+        StorageFailure failure = catchThrowableOfType(
+                StorageFailure.class, () -> storage.archive().entries(1, 6, 1 << 20));
+        assertRepaired(failure.advice().problem(), log.size());
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class ArchiveDirectory implements Archive {
 
     private long nextToScan;
     private final Pins pins = new Pins();
+    private final AtomicReference<String> unreadableSegment = new AtomicReference<>("");
     private boolean shortened;
     private volatile @Nullable Usage usage;
 
@@ -137,8 +139,18 @@ public final class ArchiveDirectory implements Archive {
             throw new NoSuchFileException("entry " + from);
         }
         LogFile segment = found.segment(from);
-        return segments.read(
-                files, segment.file(), from, Math.min(to, segment.lastIndex()), maxBytes);
+        try {
+            return segments.read(
+                    files, segment.file(), from, Math.min(to, segment.lastIndex()), maxBytes);
+        } catch (StorageFailure unreadable) {
+            unreadableSegment.set(segment.file());
+            throw unreadable;
+        }
+    }
+
+    /** Returns a segment that has failed a read since the last call, or "". Safe for any thread. */
+    public String takeUnreadableSegment() {
+        return unreadableSegment.getAndSet("");
     }
 
     @Override

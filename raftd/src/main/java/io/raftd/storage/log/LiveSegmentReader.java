@@ -60,6 +60,13 @@ record LiveSegmentReader(FailStopFiles disk, Segment segment) {
         });
     }
 
+    void verifyAll() {
+        long next = segment.firstIndex();
+        do {
+            next = verify(next);
+        } while (next < segment.nextIndex());
+    }
+
     private <T> T scan(long from, Function<SegmentScanner, T> read) {
         return segment.watch().reading(() -> {
             SegmentScanner scanner =

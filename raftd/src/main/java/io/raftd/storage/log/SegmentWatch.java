@@ -27,7 +27,7 @@ final class SegmentWatch {
     private final FailStopFiles disk;
     private final KnownFile file;
     private final List<Sample> samples = new ArrayList<>();
-    private @Nullable Runnable failedRead;
+    private @Nullable Runnable trial;
     private @Nullable String loss;
     private boolean damaged;
     private int failures;
@@ -81,14 +81,14 @@ final class SegmentWatch {
         try {
             if (!samples.stream().allMatch(this::isThere)) {
                 loss = file.changed();
-            } else if (failedRead != null) {
-                failedRead.run();
+            } else if (trial != null) {
+                trial.run();
             }
         } catch (StorageFailure unreadable) {
             loss = unreadable.advice().problem();
             damaged = true;
         }
-        failedRead = null;
+        trial = null;
     }
 
     /** Runs a read of the file. If it fails, and again in the next check, the file is lost. */
@@ -98,13 +98,18 @@ final class SegmentWatch {
             failures = 0;
             return found;
         } catch (StorageFailure unreadable) {
-            failedRead = ++failures < MAX_FAILURES
+            trial = ++failures < MAX_FAILURES
                     ? read::get
                     : () -> {
                         throw unreadable;
                     };
             throw unreadable;
         }
+    }
+
+    /** Has the next check try a read. */
+    void suspect(Runnable read) {
+        trial = read;
     }
 
     /** Returns whether the file is lost although it is in place, with its whole length. */

@@ -501,9 +501,31 @@ public final class SegmentedLog {
         return disk.reservesRoom() ? active().allocated() - active().tail() : 0;
     }
 
+    /** Has the next check read the whole of a file, if that is part of this log. */
+    public void suspect(String file) {
+        segments.stream()
+                .filter(each -> each.file().equals(file))
+                .forEach(
+                        each -> each.watch().suspect(new LiveSegmentReader(disk, each)::verifyAll));
+    }
+
+    private void checkSegments() {
+        segments.forEach(each -> each.watch().check(each.tail(), each == active()));
+    }
+
+    private boolean isDamaged() {
+        return segments.stream().anyMatch(each -> each.watch().isDamaged());
+    }
+
     /** Checks the files, and says what has happened to each one that is lost. */
     public List<String> losses() {
-        segments.forEach(each -> each.watch().check(each.tail(), each == active()));
+        boolean wasDamaged = isDamaged();
+        checkSegments();
+        if (isDamaged() && !wasDamaged) {
+            // The reader has stopped at the first defect, and a start would fail on a second.
+            files().forEach(this::suspect);
+            checkSegments();
+        }
         return segments.stream()
                 .flatMap(each -> Stream.ofNullable(each.watch().loss()))
                 .toList();
