@@ -194,13 +194,18 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         if (!status.getLeader().isEmpty()) {
             rows.decoder.led(status.getTerm(), status.getLeader());
         }
-        long next = print(log, rows, first, end, stats);
+        rows.next = first;
+        print(log, rows, end, stats);
         rows.flush();
         sayHowToRecordCallers(rows, status);
+        LogFailover failover = new LogFailover(globals(), log);
         while (follow) {
             globals().pause(INTERVAL);
-            LogStatsResult now = log.stats();
-            next = print(log, rows, next, now.getCommitIndex(), now);
+            if (source.namesNode()) {
+                printNews(log, rows);
+            } else {
+                failover.read(current -> printNews(current, rows));
+            }
             rows.flush();
             sayHowToRecordCallers(rows, status);
         }
@@ -248,26 +253,41 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Prints the entries from {@code first} to {@code end}, and returns the next index to print.
+     * Prints the entries that were committed since the last call, and returns whether there were
+     * any.
      */
-    private long print(RemoteLog log, Rows rows, long first, long end, LogStatsResult stats) {
-        long next = first;
-        while (next <= end) {
-            byte[] records = records(log, next, RemoteLog.PAGE_BYTES, stats);
-            long after = rows.decoder.read(records, next, log.past(), entry -> {
+    private boolean printNews(RemoteLog log, Rows rows) {
+        LogStatsResult stats = log.stats();
+        long first = rows.next;
+        if (first < stats.getFirstIndex()) {
+            older = new ClusterLog(globals(), log.probe(), List.of(log.node()));
+        }
+        print(log, rows, stats.getCommitIndex(), stats);
+        return rows.next > first;
+    }
+
+    /** Prints the entries from {@code rows.next} to {@code end}. */
+    private void print(RemoteLog log, Rows rows, long end, LogStatsResult stats) {
+        long first = rows.next;
+        while (rows.next <= end) {
+            byte[] records = records(log, rows.next, RemoteLog.PAGE_BYTES, stats);
+            long after = rows.decoder.read(records, rows.next, log.past(), entry -> {
                 if (entry.index() <= end) {
                     rows.add(new LogRow(entry, entry.index() <= stats.getCommitIndex()));
+                    rows.next = entry.index() + 1;
                 }
             });
-            next = Math.min(after, end + 1);
+            rows.next = Math.min(after, end + 1);
             rows.endPage();
-            if (next <= end && !follow) {
+            if (rows.next <= end && !follow) {
                 globals()
                         .delayedProgress()
-                        .show(next - first, end - first, "Searching entry " + next + " of " + end);
+                        .show(
+                                rows.next - first,
+                                end - first,
+                                "Searching entry " + rows.next + " of " + end);
             }
         }
-        return next;
     }
 
     private byte[] records(RemoteLog log, long from, int maxBytes, LogStatsResult stats) {
@@ -362,6 +382,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         private final LogDecoder decoder = new LogDecoder(prefix);
         private @Nullable Integer onlyNewest;
         private boolean lacksCaller;
+
+        /** The index at which the listing of a running node goes on, also after a failed read. */
+        private long next;
 
         Rows(@Nullable Integer onlyNewest) {
             this.onlyNewest = onlyNewest;

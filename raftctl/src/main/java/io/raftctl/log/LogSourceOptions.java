@@ -55,6 +55,10 @@ final class LogSourceOptions {
         return new ClusterLog(globals, log.probe(), nodes);
     }
 
+    boolean namesNode() {
+        return node.name() != null;
+    }
+
     /** Returns the time by the leader's clock. */
     long nowMs(Globals globals, RemoteLog log) {
         return ClusterLog.nowMs(view(globals, log.probe()));

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code raftctl log show}, {@code stats} and {@code verify} against fake nodes and data
@@ -169,6 +171,34 @@ class LogCommandTest {
         assertThat(result.err()).contains("enough");
         assertThat(result.out()).doesNotContain(" no ");
         return result.out().lines().map(line -> line.substring(0, 1)).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void followGoesOnAtAnotherNodeIfItsOwnDiesOrHasNoNews(boolean dies) {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status().setCommitIndex(node.id().equals("n3") ? 5 : 3))));
+        cluster.on(OpCase.LOG_STATS, (node, request, body) -> {
+            if (asked.contains("n3")) {
+                return Answer.failed(ErrorCode.DENIED, "enough");
+            }
+            if (dies && !asked.isEmpty()) {
+                cluster.node(1).down();
+            }
+            asked.add(node.id());
+            return Answer.of(Response.newBuilder()
+                    .setLogStats(LogStatsResult.newBuilder()
+                            .setFirstIndex(1)
+                            .setLastIndex(5)
+                            .setCommitIndex(node.id().equals("n3") ? 5 : 3)));
+        });
+        Result result =
+                cluster.cli().run("log", "show", "--no-headers", "--follow", "--timeout", "2s");
+        assertThat(result.err()).contains("enough");
+        assertThat(result.out().lines().map(line -> line.substring(0, 1)))
+                .containsExactly("1", "2", "3", "4", "5");
     }
 
     @Test
