@@ -97,7 +97,7 @@ final class LeadershipTransfer {
                 .filter(node -> !node.isReachable())
                 .map(node -> node.name() + " does not answer: " + node.error())
                 .toList();
-        if (failure.code() == ErrorCode.REFUSED) {
+        if (failure.code() == ErrorCode.REFUSED || failure.code() == ErrorCode.UNKNOWN_OUTCOME) {
             failure = failure.withDetails(causes);
         }
         throw failure.next().isEmpty() ? failure.withNext(Step.run("status")) : failure;
@@ -109,6 +109,11 @@ final class LeadershipTransfer {
             throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
                     .withNext(Step.note("if it is to vote:")
                             .command("member", "promote", node.name()));
+        }
+        if (!node.isReachable() && !node.isUp() && !node.name().equals(view.leader())) {
+            // A node that merely hangs would take over whenever it wakes up.
+            throw new Failure(ErrorCode.REFUSED, node.name() + " does not answer: " + node.error())
+                    .withNext(Step.run("status"));
         }
         return node.name();
     }

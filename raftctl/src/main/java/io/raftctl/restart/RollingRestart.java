@@ -169,7 +169,7 @@ final class RollingRestart {
             if (outcome.code() == ErrorCode.DENIED) {
                 throw Failure.of(outcome);
             }
-            changed |= outcome.ok();
+            changed |= outcome.ok() || outcome.code() == ErrorCode.UNKNOWN_OUTCOME;
             return node.name() + " has not handed over"
                     + (outcome.ok() ? "" : ": " + outcome.message());
         });

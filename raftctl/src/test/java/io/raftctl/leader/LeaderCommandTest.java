@@ -142,13 +142,10 @@ class LeaderCommandTest {
     }
 
     @Test
-    void failedTakeoverSaysThatTheTargetIsDown() {
-        cluster.on(
-                OpCase.TRANSFER,
-                (node, request, body) ->
-                        Answer.failed(ErrorCode.REFUSED, "n3 did not take over; n1 still leads"));
+    void targetThatIsDownIsRefusedWithoutAnAttempt() {
         cluster.node(3).close();
-        assertThat(cluster.cli().run("leader", "transfer", "n3").err())
-                .contains("n3 did not take over", "n3 does not answer: connection refused");
+        Result result = cluster.cli().run("leader", "transfer", "n3");
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.err()).contains("n3 does not answer: connection refused");
     }
 }

@@ -354,11 +354,15 @@ final class PendingRequests {
             return;
         }
         transferring = null;
-        if (leads) {
+        String successor = t.target == null ? "the successor" : t.target.node();
+        if (raft.mayYetHandOver()) {
+            String late = successor + " has not taken over from " + leader.node()
+                    + " in time, but still may";
+            t.reply.refused(new Refusal(Reason.UNKNOWN, late));
+        } else if (leads) {
             t.reply.refused(new Refusal(
                     Reason.UNSAFE,
-                    (t.target == null ? "the successor" : t.target.node()) + " did not take over; "
-                            + raft.self().node() + " still leads"));
+                    successor + " did not take over; " + leader.node() + " still leads"));
         } else if (t.target != null && !leader.equals(t.target)) {
             t.reply.refused(new Refusal(
                     Reason.UNSAFE,

@@ -143,6 +143,14 @@ final class LeadershipTransfer {
         raft.outbox().event(new Event.HandoverFailed(raft.term(), failed.target));
     }
 
+    /**
+     * Returns whether the target of the last transfer was asked to campaign. That cannot be
+     * recalled.
+     */
+    boolean hasAskedTarget() {
+        return timeoutNowEverSent;
+    }
+
     /** Returns whether a transfer is in progress and its target has been asked to campaign. */
     boolean hasSentTimeoutNow() {
         return attempt != null && timeoutNowEverSent;

@@ -158,6 +158,11 @@ public final class Raft {
         return role instanceof Leader l && !l.handover().isActive();
     }
 
+    /** Returns whether this node leads, but its last transfer may yet succeed, even if aborted. */
+    public boolean mayYetHandOver() {
+        return role instanceof Leader l && l.handover().hasAskedTarget();
+    }
+
     /** Appends commands and returns the index of the first. Requires {@link #canPropose}. */
     public long propose(List<byte[]> commands) {
         if (!canPropose() || !(role instanceof Leader l)) {

@@ -73,7 +73,7 @@ class TransferScenarioTest {
         cluster.run(HEARTBEAT);
         CapturedReply<Result> during = cluster.put(leader, "k");
         cluster.await("the leader abandons the transfer", ELECTION_TIMEOUT, reply::isAnswered);
-        assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
+        assertThat(reply.refusal()).isEqualTo(Reason.UNKNOWN);
         assertThat(during.refusal()).isEqualTo(Reason.BUSY);
         cluster.write();
         assertThat(cluster.leader()).isSameAs(leader);
@@ -119,5 +119,23 @@ class TransferScenarioTest {
                 4 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() == leader && term(leader) > later);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void transferIsRefusedOnlyIfItCannotHappenLater(boolean targetIsBehind) {
+        Scenario cluster = Scenario.of(3);
+        SimNode leader = cluster.leader();
+        SimNode target = cluster.followers().get(0);
+        target.pause();
+        if (targetIsBehind) {
+            cluster.write();
+        }
+        CapturedReply<Long> reply = cluster.transfer(leader, target.id());
+        cluster.await("the leader gives up", 2 * ELECTION_TIMEOUT, reply::isAnswered);
+        target.resume();
+        cluster.run(LONGEST_TIMEOUT);
+        assertThat(reply.refusal()).isEqualTo(targetIsBehind ? Reason.UNSAFE : Reason.UNKNOWN);
+        assertThat(cluster.leader()).isSameAs(targetIsBehind ? leader : target);
     }
 }

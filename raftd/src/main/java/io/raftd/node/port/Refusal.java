@@ -44,8 +44,8 @@ public record Refusal(
         /** The stored data that the request reads is damaged. */
         DAMAGED,
         /**
-         * The node accepted the request and then lost leadership. The request may still take
-         * effect.
+         * The node accepted the request and then lost leadership or gave up waiting. The request
+         * may still take effect.
          */
         UNKNOWN
     }
