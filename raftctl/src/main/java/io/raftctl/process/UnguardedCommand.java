@@ -14,10 +14,22 @@ import java.util.Map;
  */
 public final class UnguardedCommand {
     /**
-     * Java cannot join two of its own streams. The shell passes the words on without reading them.
+     * The command keeps the terminal, on which ssh and sudo ask for passwords, but ignores its
+     * hangup and Ctrl-C. A write to a closed terminal or pipe could end the command too, so its
+     * output goes through a process that then discards it. The shell does not read the words.
      */
-    private static final List<String> TO_STDERR =
-            List.of("/bin/sh", "-c", "exec \"$@\" >&2", "raftctl");
+    private static final String SHELTER = """
+            trap '' HUP INT
+            exec >&2
+            if _dir=$(mktemp -d 2>/dev/null); then
+                if mkfifo "$_dir/out"; then
+                    ({ cat || cat >/dev/null; } <"$_dir/out" &)
+                    exec >"$_dir/out" 2>&1
+                fi
+                rm -r "$_dir"
+            fi
+            exec "$@"
+            """;
 
     private UnguardedCommand() {}
 
@@ -25,7 +37,7 @@ public final class UnguardedCommand {
     public static Process start(Globals globals, List<String> words) throws IOException {
         boolean terminal = globals.console().isTerminal("STDIN");
         Map<String, String> environment = CallerEnvironment.of(globals);
-        List<String> redirected = new ArrayList<>(TO_STDERR);
+        List<String> redirected = new ArrayList<>(List.of("/bin/sh", "-c", SHELTER, "raftctl"));
         redirected.addAll(words);
         ProcessBuilder builder =
                 new ProcessBuilder(ExecLine.of(redirected, !terminal, environment)).inheritIO();

@@ -66,6 +66,12 @@ final class Tmux implements AutoCloseable {
         return ProcessHandle.of(shell).orElseThrow().children().findFirst().orElseThrow();
     }
 
+    /** Closes the terminal, as a dropped connection does. Another window keeps the server alive. */
+    void hangUp() {
+        run("new-window", "-d", "sh");
+        run("kill-pane");
+    }
+
     @Override
     public void close() {
         run("kill-server");
