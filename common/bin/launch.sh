@@ -169,17 +169,20 @@ find_memory() {
     memory=$((memory >> 10))
     while IFS=: read -r _ controllers group; do
         case $controllers in
-        '') mount=/sys/fs/cgroup file=memory.max ;;
-        memory) mount=/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+        '') mount=/sys/fs/cgroup limits='memory.max memory.high' ;;
+        memory) mount=/sys/fs/cgroup/memory limits=memory.limit_in_bytes ;;
         *) continue ;;
         esac
         group=${group%/}/
         while [ -n "$group" ]; do
-            group=${group%/*} bytes=max
-            [ ! -r "$mount$group/$file" ] || read -r bytes <"$mount$group/$file"
-            if [ "$bytes" != max ] && [ $((bytes >> 20)) -lt "$memory" ]; then
-                memory=$((bytes >> 20)) limited=1
-            fi
+            group=${group%/*}
+            for file in $limits; do
+                bytes=max
+                [ ! -r "$mount$group/$file" ] || read -r bytes <"$mount$group/$file"
+                if [ "$bytes" != max ] && [ $((bytes >> 20)) -lt "$memory" ]; then
+                    memory=$((bytes >> 20)) limited=1
+                fi
+            done
         done
     done </proc/self/cgroup
 }

@@ -226,6 +226,7 @@ class JavaFlagsIT {
         "24576, 0::/, , , 3, 2048m",
         "524288, 0::/, , , 1, 31744m",
         "24576, 0::/, memory.max, 256, 1, 120m",
+        "24576, 0::/a/b, a/memory.high, 4096, 1, 3000m",
         "24576, 0::/a/b, a/memory.max, 4096, 1, 3000m",
         "24576, 0::/a/b, other/memory.max, 4096, 1, 6144m",
         "24576, 4:memory:/docker/1, memory/memory.limit_in_bytes, 1024, 1, 696m",
