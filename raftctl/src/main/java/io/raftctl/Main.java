@@ -3,6 +3,8 @@ package io.raftctl;
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
 
+import java.util.Locale;
+
 /**
  * The entry point of raftctl. It runs one command line with the streams and environment of the
  * process.
@@ -17,6 +19,8 @@ public final class Main {
      * cluster.
      */
     public static void main(String[] args) {
+        // Libraries change the case of names by the default locale, which fails in Turkish.
+        Locale.setDefault(Locale.ROOT);
         int exit = run(args);
         if (exit != 0 || !isLastUserThread()) {
             System.exit(exit);

@@ -21,6 +21,7 @@ import io.raftd.text.TerminalText;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,6 +34,8 @@ public final class Main {
 
     /** Runs until the node stops, then exits the process. */
     public static void main(String[] args) throws InterruptedException {
+        // Libraries change the case of names by the default locale, which fails in Turkish.
+        Locale.setDefault(Locale.ROOT);
         // Cache DNS results only briefly: a node's IP address may change, and a container's name
         // does not resolve until the container runs. Set these properties first, because the JVM
         // reads them at its first DNS lookup.

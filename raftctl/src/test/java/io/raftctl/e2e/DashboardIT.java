@@ -153,4 +153,15 @@ class DashboardIT {
         }
         await().atMost(ProcessCluster.BOUND).until(() -> !program.isAlive());
     }
+
+    @Test
+    void worksInATurkishLocale() throws IOException {
+        try (Tmux tmux = tmux(unusedAddress)) {
+            tmux.line("export RAFTCTL_JAVA_OPTS=-Duser.language=tr");
+            dashboard(tmux, "");
+            tmux.await(screen -> screen.contains("refused"));
+            tmux.press("q");
+            assertClean(tmux, 0);
+        }
+    }
 }
