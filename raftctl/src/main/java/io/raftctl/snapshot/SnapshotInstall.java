@@ -207,6 +207,11 @@ final class SnapshotInstall {
         NodeView now = view.member(member.name());
         Transfer transfer = now == null ? null : now.transfer();
         long match = now == null || now.progress() == null ? 0 : now.progress().matchIndex();
+        Status status = now == null ? null : now.status();
+        if (status != null && !status.getSnapshotObstacle().isEmpty()) {
+            throw new Failure(ErrorCode.FAILED, member.name() + " " + status.getSnapshotObstacle())
+                    .withNext("remove that cause, and run this command again");
+        }
         NodeView leader = view.leaderNode();
         if (transfer == null) {
             SnapshotWatch.show(leader == null ? null : leader.status(), progress);

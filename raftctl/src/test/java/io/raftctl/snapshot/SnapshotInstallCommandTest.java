@@ -283,4 +283,14 @@ class SnapshotInstallCommandTest {
         assertThat(result.err()).contains("n3 does not answer");
         assertThat(cluster.cli().run("snapshot", "install", "n9").exit()).isEqualTo(7);
     }
+
+    @Test
+    void failsWithTheErrorOfAMemberThatCannotStoreTheSnapshot() {
+        reporting(status -> status.setSnapshotObstacle("cannot receive it: Permission denied"));
+        Result result = cluster.cli().run("snapshot", "install", "n3");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err())
+                .contains("n3 cannot receive it: Permission denied")
+                .doesNotContain("timeout");
+    }
 }

@@ -99,14 +99,16 @@ public record NodeStatus(
      * @param work the pass over a snapshot file that is in progress, or null
      * @param installed the index of the last snapshot that this process got from a leader, or 0
      * @param damage the text of the alarm for a damaged snapshot, or an empty string
+     * @param obstacle why receiving a snapshot keeps failing, or an empty string
      */
     public record Snapshots(
             @Nullable Snapshot newest,
             @Nullable SnapshotProgress incoming,
             @Nullable SnapshotWork work,
             long installed,
-            String damage) {
-        public static final Snapshots NONE = new Snapshots(null, null, null, 0, "");
+            String damage,
+            String obstacle) {
+        public static final Snapshots NONE = new Snapshots(null, null, null, 0, "", "");
     }
 
     /**

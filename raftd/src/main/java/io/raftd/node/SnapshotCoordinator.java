@@ -153,7 +153,8 @@ final class SnapshotCoordinator {
                 incoming == null || incoming.snapshot().index() <= raft.commit() ? null : incoming,
                 work(),
                 installedIndex,
-                damage.alarm(turnAt));
+                damage.alarm(turnAt),
+                receiver.obstacle(turnAt));
     }
 
     /** A load counts from the moment at which the old state is dropped. */

@@ -1,5 +1,7 @@
 package io.raftd.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.SnapshotStore;
@@ -19,12 +21,19 @@ import org.jspecify.annotations.Nullable;
  * history that follows it, and at last verifies the snapshot and makes it durable.
  */
 final class SnapshotReceiver {
+    /** Failures that are further apart than this, in ns, are unrelated. */
+    private static final long SERIES_GAP = 20_000_000_000L;
+
+    /** How long a failure stays news, in ns. */
+    private static final long RECENT = 1_000_000_000L;
+
     private final SnapshotStore snapshots;
     private final Worker worker;
     private final Raft raft;
     private final Consumer<Snapshot> stored;
     private final Consumer<String> problems;
     private @Nullable Incoming incoming;
+    private @Nullable Failures failures;
 
     /** A snapshot that the heap cannot hold. It is not examined again. */
     private @Nullable Snapshot tooLarge;
@@ -53,6 +62,9 @@ final class SnapshotReceiver {
         }
     }
 
+    /** A series of failed attempts, with the times of the first and the last in ns. */
+    private record Failures(String problem, long first, long last) {}
+
     /** The number of bytes received, and whether the snapshot is complete, valid and durable. */
     private record Staged(long bytes, boolean stored) {}
 
@@ -69,10 +81,26 @@ final class SnapshotReceiver {
         return incoming == null ? null : incoming.status(now);
     }
 
+    /** Returns why attempts keep failing although the disk had time to make room, or "". */
+    String obstacle(long now) {
+        return failures != null
+                        && failures.last - failures.first >= DiskPressure.GRACE
+                        && now - failures.last < RECENT
+                ? failures.problem
+                : "";
+    }
+
+    private void failed(String problem, long now) {
+        boolean again = failures != null && now - failures.last < SERIES_GAP;
+        failures = new Failures(problem, again ? requireNonNull(failures).first : now, now);
+        problems.accept(problem);
+        raft.staged(-1);
+    }
+
     void stage(Ready.Chunk chunk, StateMachine reader, LongSupplier clock) {
         Snapshot snapshot = chunk.snapshot();
         if (snapshot.equals(tooLarge)) {
-            raft.staged(-1);
+            failed(requireNonNull(failures).problem, clock.getAsLong());
             return;
         }
         long term = raft.term();
@@ -86,6 +114,8 @@ final class SnapshotReceiver {
                 staged -> {
                     if (staged.stored) {
                         incoming = null;
+                        failures = null;
+                        tooLarge = null;
                         stored.accept(snapshot);
                         return;
                     }
@@ -97,9 +127,9 @@ final class SnapshotReceiver {
                 },
                 failure -> {
                     tooLarge = failure.getCause() instanceof StateTooLarge ? snapshot : null;
-                    problems.accept(
-                            "cannot receive " + snapshot + ": " + FileProblem.reason(failure));
-                    raft.staged(-1);
+                    failed(
+                            "cannot receive " + snapshot + ": " + FileProblem.reason(failure),
+                            clock.getAsLong());
                 });
     }
 

@@ -249,7 +249,8 @@ final class ServerFixture {
                         new NodeStatus.SnapshotProgress(snapshot, 200, snapshot.bytes(), 50L),
                         null,
                         0,
-                        snapshotDamage),
+                        snapshotDamage,
+                        "cannot receive it"),
                 new NodeStatus.MachineStatus(
                         slices,
                         0xfeedL,

@@ -18,8 +18,10 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.InstallSnapshot;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.sim.files.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,5 +166,25 @@ class SnapshotScenarioTest {
             longest = i < 20 ? 0 : Math.max(longest, log.lastIndex() - log.firstIndex() + 1);
         }
         return longest;
+    }
+
+    @Test
+    void receiverReportsAnErrorOnlyWhileItLasts() {
+        cluster.isolate(first);
+        electAndCompact();
+        first.files().faults().fail(Set.of(Operation.RENAME), () -> {});
+        cluster.network().heal();
+        cluster.run(2 * SECOND);
+        assertThat(status(first).snapshots().obstacle()).isEmpty();
+        cluster.await(
+                "it reports the error",
+                10 * SECOND,
+                () -> status(first).snapshots().obstacle().contains("Input/output error"));
+        first.files().faults().fail(Set.of(), () -> {});
+        cluster.await(
+                "it catches up",
+                5 * SECOND,
+                () -> appliedIndex(first) >= appliedIndex(cluster.leader()));
+        assertThat(status(first).snapshots().obstacle()).isEmpty();
     }
 }

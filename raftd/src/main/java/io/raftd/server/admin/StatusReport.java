@@ -203,6 +203,7 @@ public final class StatusReport {
                     .setRepairStuck(code == AlarmCode.FILES_LOST && lost.isBeyondRepair())
                     .setRepairNeedsCompaction(lost.stage() == LostFiles.Stage.NEEDS_COMPACTION);
         }
+        status.setSnapshotObstacle(now.snapshots().obstacle());
         if (!now.snapshots().damage().isEmpty()) {
             status.addAlarms(AlarmCode.SNAPSHOT_DAMAGED.word())
                     .setSnapshotDamage(now.snapshots().damage());
