@@ -36,8 +36,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lanterna.version>3.1.5</lanterna.version>
-    <logback.version>1.5.38</logback.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <logback.version>1.6.8</logback.version>
+    <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.13.8</nullaway.version>
     <packager.version>0.21.0</packager.version>
     <palantir.version>2.103.0</palantir.version>
