@@ -72,7 +72,7 @@ _raftd_place() {
         verbs='start stop check'
         ;;
     'stop')
-        options='-h --help -V --version --config --data --timeout'
+        options='-h --help -V --version --config --data --force --timeout'
         ;;
     esac
 }

@@ -108,6 +108,7 @@ function __raftd_options
             printf '%s\t%s\n' --version 'Print the version'
             printf '%s\t%s\n' --config 'Read settings from a TOML file'
             printf '%s\t%s\n' --data 'The data directory of this node'
+            printf '%s\t%s\n' --force 'Stop even a node that has its data only in memory'
             printf '%s\t%s\n' --timeout 'Fail if the node has not ended by then'
             return
     end
