@@ -1,6 +1,7 @@
 package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
@@ -30,6 +31,7 @@ class SmallDiskIT {
     final OperatedCluster cluster = new OperatedCluster();
 
     private final List<Volume> volumes = new ArrayList<>();
+    private String library = "";
 
     @AfterEach
     void unmount() {
@@ -78,6 +80,39 @@ class SmallDiskIT {
         assertThat(size(files)).isLessThan(150 * MIB);
     }
 
+    @Tag("gate")
+    @Test
+    void nodeOutlivesTheLastInode() throws Exception {
+        start(1, 1, 1500, false);
+        Path disk = cluster.directory().resolve("disk0");
+        await().atMost(ProcessCluster.BOUND).until(() -> Files.exists(disk.resolve("n1/commit")));
+        volumes.get(0).remount("nr_inodes=100");
+        assertThatIOException().isThrownBy(() -> {
+            for (int i = 0; i < 100; i++) {
+                Files.createFile(disk.resolve("other" + i));
+            }
+        });
+        // A higher feature level needs a new identity file.
+        cluster.look("kv", "history", "--enable");
+        volumes.get(0).remount("nr_inodes=1000");
+        cluster.awaitHealthy();
+        cluster.look("kv", "put", "k", "v");
+    }
+
+    @Tag("gate")
+    @Test
+    void writesOutlastAQuotaThatStatfsHides() throws Exception {
+        library = Shims.compile("hidden-quota", cluster.directory());
+        start(1, 1, 250, true);
+        NumberedKeys keys = new NumberedKeys(cluster, "k/", LARGE);
+        for (int written = 0; written < 750; written += 5) {
+            await().atMost(ProcessCluster.BOUND)
+                    .untilAsserted(() -> new NumberedKeys(cluster, "k/", LARGE).write(80));
+        }
+        keys.write(80);
+        keys.check();
+    }
+
     private long size(String files) {
         JsonObject disk = cluster.look("log", "stats").getAsJsonObject("disk");
         return disk.getAsJsonObject(files).get("sizeBytes").getAsLong();
@@ -95,7 +130,7 @@ class SmallDiskIT {
                     Files.createDirectories(cluster.directory(id)).resolve("data"),
                     Files.createDirectory(disk.resolve(id)));
         }
-        cluster.bootstrap(nodes);
+        cluster.bootstrap(nodes, node -> node.setVariable("LD_PRELOAD", library));
         cluster.awaitHealthy();
         if (history) {
             cluster.look("kv", "history", "--enable");

@@ -4,11 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftctl.e2e.Shims;
 import io.raftd.client.ClusterClient;
 import io.raftd.cluster.RelayNetwork;
-import io.raftd.cluster.TestHost;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
@@ -63,9 +62,7 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
     }
 
     private void slowDownDisks() {
-        Path source = Launchers.ROOT.resolve("raftctl/src/test/resources/sizes/slow-disk.c");
-        String library = directory().resolve("slow-disk.so").toString();
-        TestHost.needs("cc", "-shared", "-fPIC", "-o", library, source.toString());
+        String library = Shims.compile("slow-disk", directory());
         nodes().forEach(id -> get(id).setVariable("LD_PRELOAD", library));
     }
 

@@ -95,6 +95,10 @@ public final class IdentityFile implements FormatGuard {
     public static void replace(FailStopFiles disk, Identity next) {
         disk.create(TEMP);
         disk.write(TEMP, 0, ByteBuffer.wrap(next.encode()));
+        publish(disk);
+    }
+
+    private static void publish(FailStopFiles disk) {
         disk.fsync(TEMP);
         disk.rename(TEMP, Identity.FILE);
         disk.fsyncDirectory(ROOT);
@@ -139,7 +143,8 @@ public final class IdentityFile implements FormatGuard {
     synchronized void change(FailStopFiles disk, UnaryOperator<Identity> change) {
         Identity next = change.apply(identity);
         if (!next.equals(identity)) {
-            replace(disk, next);
+            disk.createDisplacing(TEMP, ByteBuffer.wrap(next.encode()));
+            publish(disk);
             identity = next;
         }
     }

@@ -54,6 +54,12 @@ public final class Volume implements AutoCloseable {
         return volume;
     }
 
+    /** Changes the options of the mount, such as the number of inodes of a tmpfs. */
+    public void remount(String options) {
+        Subprocess.of("mount", "-o", "remount," + options, mountPoint.toString())
+                .succeed();
+    }
+
     private void mountImage() {
         mount("-t", "ext4", "-o", OPTIONS, image.toString());
     }

@@ -11,6 +11,7 @@ import io.raftd.storage.file.DamagedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskSurvey;
+import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.SegmentReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -121,7 +122,8 @@ public final class ArchiveDirectory implements Archive {
                     .orElseThrow(() -> new NoSuchFileException("the snapshot at index " + index));
             pins.readState(index, offset);
             ByteBuffer bytes = ByteBuffer.allocate(maxBytes);
-            return Arrays.copyOf(bytes.array(), files.read(state.file(), offset, bytes));
+            return Arrays.copyOf(
+                    bytes.array(), new FailStopFiles(files).read(state.file(), offset, bytes));
         });
     }
 

@@ -8,6 +8,7 @@ import io.raftd.storage.archive.Inventory.StateFile;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.FileInput;
 import io.raftd.storage.log.SegmentReader;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
@@ -172,7 +173,8 @@ final class InventoryReader {
         if (!knownSnapshots.containsKey(file)) {
             SnapshotPoint point;
             try {
-                point = new SnapshotReader(new FileInput((at, into) -> files.read(file, at, into)))
+                point = new SnapshotReader(new FileInput(
+                                (at, into) -> new FailStopFiles(files).read(file, at, into)))
                         .header()
                         .point();
             } catch (DamagedSnapshotException e) {

@@ -28,6 +28,9 @@ public final class DirectoryLayout {
     /** The directory of the damaged files that were last set aside. */
     public static final String DAMAGED = "damaged";
 
+    /** The hint of the commit index. */
+    public static final String COMMIT = "commit";
+
     /** A file of zeros, whose space the log takes if the disk suddenly fills up. */
     public static final String BALLAST = ".ballast";
 
@@ -50,7 +53,7 @@ public final class DirectoryLayout {
     /** The files with a node's data, apart from its identity and those in the folders. */
     public static final List<String> FILES = List.of(
             "hardstate",
-            "commit",
+            COMMIT,
             BALLAST,
             BACKUP_TIME,
             LOG_REWRITTEN,

@@ -43,7 +43,7 @@ public final class FailStopFiles implements AutoCloseable {
         T run() throws IOException;
     }
 
-    private interface Action {
+    interface Action {
         void run() throws IOException;
     }
 
@@ -113,11 +113,21 @@ public final class FailStopFiles implements AutoCloseable {
 
     /** Works like {@link #write}, but deletes {@link OptionalFiles} if the disk is full. */
     public void writeDisplacing(String file, long position, ByteBuffer from) {
+        displacing(file, () -> files.write(file, position, from.duplicate()));
+    }
+
+    /** Creates a file with this content, and deletes {@link OptionalFiles} if the disk is full. */
+    public void createDisplacing(String file, ByteBuffer content) {
+        displacing(file, () -> files.create(file));
+        writeDisplacing(file, 0, content);
+    }
+
+    private void displacing(String file, Action write) {
         act("write", file, () -> {
             try {
-                files.write(file, position, from.duplicate());
+                write.run();
             } catch (NoSpaceException full) {
-                OptionalFiles.displace(files, file, position, from, full);
+                OptionalFiles.displace(files, write, full);
             }
         });
     }

@@ -3,22 +3,20 @@ package io.raftd.storage.file;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives up the ballast, the archive and then the history, for a write without which the node would
- * end. That is needed only if another program has just taken all free space. The owners of these
- * files expect that any may be missing.
+ * Gives up the ballast, the archive, the history and then the commit hint, for a write without
+ * which the node would end. That is needed only if another program has just taken all free space or
+ * inodes. The owners of these files expect that any may be missing.
  */
 final class OptionalFiles {
     private OptionalFiles() {}
 
     /** Repeats a write that found the disk full, after each file that it deletes. */
-    static void displace(
-            DataFiles files, String file, long position, ByteBuffer bytes, NoSpaceException full)
+    static void displace(DataFiles files, FailStopFiles.Action write, NoSpaceException full)
             throws IOException {
         for (String optional : oldestFirst(files)) {
             try {
@@ -27,7 +25,7 @@ final class OptionalFiles {
                 full.addSuppressed(goneOrProtected);
             }
             try {
-                files.write(file, position, bytes.duplicate());
+                write.run();
                 return;
             } catch (NoSpaceException still) {
                 full.addSuppressed(still);
@@ -43,6 +41,7 @@ final class OptionalFiles {
         all.addAll(paths(files, DirectoryLayout.HISTORY, ".excerpt"));
         List<String> history = paths(files, DirectoryLayout.HISTORY, ".history");
         all.addAll(history.subList(0, Math.max(0, history.size() - 1)));
+        all.add(DirectoryLayout.COMMIT);
         return all;
     }
 

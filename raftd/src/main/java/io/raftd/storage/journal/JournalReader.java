@@ -1,5 +1,6 @@
 package io.raftd.storage.journal;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.JournalPage.Item;
 import io.raftd.storage.file.DataFiles;
@@ -102,10 +103,18 @@ public final class JournalReader {
         String file = name(firstSeq);
         try {
             ByteBuffer b = ByteBuffer.allocate((int) Math.min(files.size(file), MAX_FILE));
-            int size = files.read(file, 0, b);
+            int size = read(file, b);
             return JournalFormat.read(b.array(), size, firstSeq);
         } catch (NoSuchFileException gone) {
             return new Contents(List.of(), firstSeq - 1, 0, 0, 0, 0);
+        }
+    }
+
+    private int read(String file, ByteBuffer into) throws IOException {
+        try {
+            return files.read(file, 0, into);
+        } catch (IOException e) {
+            throw new IOException(file + ": " + FileProblem.reason(e), e);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.raftd.storage.log;
 
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 
 import java.nio.ByteBuffer;
@@ -38,7 +39,7 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 public final class CommitHint {
-    public static final String FILE = "commit";
+    public static final String FILE = DirectoryLayout.COMMIT;
     public static final int BYTES = 28;
 
     /**
