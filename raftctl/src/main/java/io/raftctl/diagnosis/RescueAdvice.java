@@ -61,8 +61,8 @@ record RescueAdvice(ClusterView view) {
         return Optional.of(Step.of(
                         status.getDirectoryMoved()
                                 ? "move or mount the data directory of " + node.name() + " back"
-                                : "give " + node.name()
-                                        + " access to its data directory and all its parents (chmod, chown)")
+                                : "give " + node.name() + " access to its data directory"
+                                        + " and all its parents (chmod, chown)")
                 .thenRun("wait", "healthy"));
     }
 

@@ -179,12 +179,10 @@ class LostFilesIT {
         }
         for (String id : ids) {
             await().atMost(BOUND)
-                    .until(
-                            () -> cluster.inside("health")
-                                    .out()
-                                    .contains(
-                                            id
-                                                    + " has its data only in memory: the data directory was deleted"));
+                    .until(() -> cluster.inside("health")
+                            .out()
+                            .contains(id + " has its data only in memory:"
+                                    + " the data directory was deleted"));
         }
     }
 

@@ -125,7 +125,8 @@ class StartStopIT extends ScriptedNode {
         String backup = "raftctl -e " + address + " snapshot save rescue.snap --stale";
         assertFails(accident + "; " + STOP, 64, backup);
         assertFails(STOP, 64, backup);
-        assertThat(succeed(backup + " -q >&2 && raftctl kv get precious --snapshot rescue.snap")
+        assertThat(succeed(backup + " -q >&2"
+                                + " && raftctl kv get precious --snapshot rescue.snap")
                         .out())
                 .startsWith("1");
         assertThat(run("raftctl doctor").out()).doesNotContain(" back");
@@ -152,9 +153,8 @@ class StartStopIT extends ScriptedNode {
                 .untilAsserted(() -> assertThat(run("raftctl doctor").out())
                         .contains(advice)
                         .doesNotContain("snapshot restore"));
-        succeed(
-                cure
-                        + " && raftctl wait healthy && raftctl kv put after 1 && raftctl kv get precious && raftd stop --data srv/n1");
+        succeed(cure + " && raftctl wait healthy && raftctl kv put after 1"
+                + " && raftctl kv get precious && raftd stop --data srv/n1");
     }
 
     @Test
