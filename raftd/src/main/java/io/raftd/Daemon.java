@@ -46,6 +46,7 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.transport.AddressClaim;
+import io.raftd.transport.CopyCheck;
 import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.LinkFaults;
 import io.raftd.transport.Listener;
@@ -130,7 +131,8 @@ final class Daemon {
                 config.limits().maxRequest(),
                 setup.options().capabilities(),
                 access.tls(),
-                this::rightsRevision);
+                this::rightsRevision,
+                host.random(Long.MAX_VALUE));
         long timeoutMs = config.timing().electionTimeout().toMillis();
         LinkFaults faults =
                 instruments.faults() == null ? null : instruments.faults().links();
@@ -246,6 +248,19 @@ final class Daemon {
                 .written()
                 .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, late) -> action.run());
+    }
+
+    /** Starts the {@link CopyCheck}. The future completes when the node may {@link #open}. */
+    CompletableFuture<Void> lookForOriginal() {
+        CompletableFuture<Void> looked = new CompletableFuture<>();
+        return CompletableFuture.runAsync(
+                        () -> CopyCheck.run(
+                                links,
+                                config.listen().toString(),
+                                listener::dismissAll,
+                                () -> looked.complete(null)),
+                        loop)
+                .thenCompose(begun -> looked);
     }
 
     /** Binds the port, then connects to the peers and starts the node. */

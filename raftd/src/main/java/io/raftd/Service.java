@@ -301,6 +301,7 @@ final class Service {
                         setup,
                         this::fail))
                 .get();
+        made.lookForOriginal().get();
         ChannelFuture bound = made.open().await();
         if (!bound.isSuccess()) {
             throw PortProbe.notBound(Setting.LISTEN, config.listen(), bound.cause());

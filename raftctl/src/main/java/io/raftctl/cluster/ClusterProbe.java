@@ -21,6 +21,8 @@ import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 
 import java.io.Closeable;
 import java.time.Duration;
@@ -134,13 +136,22 @@ public final class ClusterProbe implements Closeable {
 
     /** Returns the failure for a view in which no node answered. */
     public Failure noAnswer(ClusterView view, ErrorCode code) {
+        List<Failure.Endpoint> endpoints = view.nodes().stream()
+                .map(n -> new Failure.Endpoint(
+                        n.address(), WireText.cause(String.valueOf(n.error()))))
+                .toList();
+        for (NodeView node : view.nodes()) {
+            // A node that refuses its clients knows best what to do.
+            Advice refusal = WireText.advice(String.valueOf(node.error()));
+            if (!refusal.steps().isEmpty()) {
+                return new Failure(code, "no node accepts the connection", endpoints)
+                        .withNext(refusal.steps());
+            }
+        }
         Failure failure = new Failure(
                         code,
                         "no node answers from here; the cluster may still serve others",
-                        view.nodes().stream()
-                                .map(n -> new Failure.Endpoint(
-                                        n.address(), String.valueOf(n.error())))
-                                .toList())
+                        endpoints)
                 .then(GeneralSteps.CHECK_ENDPOINTS);
         return failure.isRefusedByAll()
                 ? failure.withMessage("no node answers; raftd is not running at these addresses")

@@ -206,6 +206,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                     .withNext(Step.of("mount the old disk, or:")
                             .command("member", "replace", node.name(), node.name(), address));
         }
+        joining.checkIsNoCopy(node, globals());
         return true;
     }
 }

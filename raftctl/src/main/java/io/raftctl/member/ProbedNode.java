@@ -18,6 +18,8 @@ import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.text.Advice;
+import io.raftd.text.CopyAdvice;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -115,6 +117,21 @@ record ProbedNode(Endpoint address, Status status) {
                         .map(member -> Endpoint.parse(member.actualAddress()))
                         .allMatch(other -> ask(other, BRIEFLY, globals).ok())
                 && !isBehindTunnel(view);
+    }
+
+    /**
+     * Fails if another process answers with this node's disk id at the member's stored address. A
+     * copy does not notice that itself if its release is older, or if it has an outdated address.
+     */
+    void checkIsNoCopy(NodeView member, Globals globals) {
+        Status there = ask(Endpoint.parse(member.address()), BRIEFLY, globals)
+                .response()
+                .getStatus();
+        if (there.getDisk().equals(status.getDisk())
+                && !there.getAddress().equals(status.getAddress())) {
+            Advice advice = CopyAdvice.of(member.name(), member.address());
+            throw new Failure(ErrorCode.REFUSED, advice.problem()).withNext(advice.steps());
+        }
     }
 
     private static Outcome ask(Endpoint address, Duration timeout, Globals globals) {

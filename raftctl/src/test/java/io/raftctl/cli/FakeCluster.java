@@ -74,6 +74,11 @@ public final class FakeCluster implements Closeable {
         return start(node.id(), 2, node.port());
     }
 
+    /** Starts a second process with the node's id and disk, at another address. */
+    public FakeNode copy(FakeNode node) {
+        return start(node.id(), 1, 0);
+    }
+
     /** Sets the number of entries by which the node lags the leader. */
     public FakeCluster lag(FakeNode node, long entries) {
         lags.put(node.disk(), entries);

@@ -254,6 +254,13 @@ class ChangeVerbsTest {
     }
 
     @Test
+    void updateRefusesACopyWhileTheOriginalRuns() {
+        FakeNode copy = cluster.copy(cluster.node(3));
+        refused(member("update", "n3", copy.address()), 6, "this n3 is a copy");
+        assertThat(cluster.changes()).isEmpty();
+    }
+
+    @Test
     void updateVerifiesNodeAtNewAddress() {
         String address = "localhost:" + cluster.node(2).address().split(":", 2)[1];
         assertThat(member("update", "n2", address).exit()).isZero();

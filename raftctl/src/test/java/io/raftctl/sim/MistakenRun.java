@@ -33,6 +33,7 @@ final class MistakenRun {
     enum Mishap {
         NEIGHBOUR,
         COPIED_ID,
+        RUNNING_COPY,
         WRONG_ADVERTISE,
         FIREWALL,
         SUCCESSOR,
@@ -124,6 +125,7 @@ final class MistakenRun {
         switch (mishap) {
             case NEIGHBOUR -> giveAddressToANeighbour(node);
             case COPIED_ID -> startTwin(node);
+            case RUNNING_COPY -> startCopies(node);
             case WRONG_ADVERTISE -> advertiseWrongly(node);
             case FIREWALL -> joinBehindAFirewall();
             case SUCCESSOR -> {
@@ -216,6 +218,43 @@ final class MistakenRun {
         mend();
         // Once the member fails, nothing tells its twin from its successor.
         twin.kill();
+    }
+
+    /** Copies of one node or of all run elsewhere, perhaps with the old {@code --advertise}. */
+    private void startCopies(SimNode node) {
+        Simulator staging = world.copies(troubles.newAddresses(world.size()), autopilots);
+        List<Member> voters = truth.voters();
+        List<SimNode> originals = random.withProbability(0.5)
+                ? List.of(node)
+                : voters.stream().map(truth::machine).toList();
+        List<String> addresses = new ArrayList<>();
+        for (SimNode original : originals) {
+            SimNode copy = staging.node(original.id());
+            copy.commandLine().advertise(random.withProbability(0.3) ? original.address() : null);
+            copy.mount(original.files().image());
+            addresses.add(copy.address());
+        }
+        pause(SECOND);
+        if (random.withProbability(0.5)) {
+            troubles.strike(Troubles.Kind.CRASH, node);
+        }
+        pause(random.below(SETTLING));
+        String update =
+                "member update " + node.id() + " " + staging.node(node.id()).address();
+        for (String command : List.of("doctor", "kv put staging 1", update, "leader transfer")) {
+            Workstation.Result result =
+                    raftctl.run((command + " -e " + String.join(",", addresses)).split(" ", -1));
+            Violation.unless(
+                    result.exit() != 0 && result.json().toString().contains("a cluster of its own"),
+                    "A copy passes for the original: %s",
+                    result);
+        }
+        Violation.unless(
+                truth.voters().containsAll(voters),
+                "A copy has changed the original's voters to %s",
+                truth.voters());
+        mend();
+        staging.nodes().forEach(SimNode::kill);
     }
 
     private void advertiseWrongly(SimNode node) {

@@ -157,13 +157,19 @@ public final class SimulatedNetwork implements Network {
          * The operator reaches every running node, so a relay is only ever asked for a dead one.
          */
         private Runnable greet(Hello hello) {
-            Refused dead = Refused.newBuilder()
-                    .setCode(ErrorCode.UNREACHABLE.number())
-                    .setMessage("Connection refused")
-                    .build();
+            String refusal = server().refusal();
+            if (refusal != null) {
+                return () -> refuse(ErrorCode.MISMATCH, refusal);
+            }
             return hello.getPurpose() == Hello.Purpose.RELAY
-                    ? () -> send(Frame.encode(FrameKind.REFUSED, 0, dead, Frame.EMPTY))
+                    ? () -> refuse(ErrorCode.UNREACHABLE, "Connection refused")
                     : this::welcome;
+        }
+
+        private void refuse(ErrorCode code, String why) {
+            Refused refused =
+                    Refused.newBuilder().setCode(code.number()).setMessage(why).build();
+            send(Frame.encode(FrameKind.REFUSED, 0, refused, Frame.EMPTY));
         }
 
         private Runnable serve(Frame frame, Request request) {

@@ -6,6 +6,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * a claim.
  *
  * <p>Claims occur when the first node of a cluster restarts on an empty directory and bootstraps a
- * second cluster. Clients that know only the node's address would then write to the wrong cluster,
- * so the node refuses those clients. This class does no I/O and reads no clock.
+ * second cluster, or when one member is restored from a backup. Clients that know only the node's
+ * address would then write to the wrong cluster, so the node refuses those clients. This class does
+ * no I/O and reads no clock.
  */
 public final class AddressClaim {
     /**
@@ -41,7 +43,8 @@ public final class AddressClaim {
      * Creates a detector that has seen no claim.
      *
      * @param parent the id of the old cluster from which this cluster was restored, or null. Claims
-     *     from the old cluster are ignored.
+     *     from the old cluster count only if its leader makes them, so that leftovers cannot
+     *     disturb a recovery. A leader knows its members, so those count at once.
      */
     public AddressClaim(@Nullable UUID parent) {
         this.parent = parent;
@@ -72,6 +75,17 @@ public final class AddressClaim {
         if (refusal != null || cluster == null) {
             return false;
         }
+        if (cluster.equals(parent)) {
+            refusal = Advice.join(
+                    self.self().node() + " was restored as a second cluster, but cluster " + cluster
+                            + " still has a leader and counts it as a member",
+                    "to rejoin, stop it, and start it on an empty directory with --join "
+                            + hello.getAddress(),
+                    "to keep the restored data, stop all nodes of the old cluster, and restart "
+                            + self.self().node(),
+                    "to reach the second cluster: --cluster " + self.cluster());
+            return true;
+        }
         if (!cluster.equals(claimant) || now - last > EXPIRY) {
             claimant = cluster;
             since = now;
@@ -101,8 +115,10 @@ public final class AddressClaim {
             UUID cluster = Uuids.uuid(hello.getCluster());
             ReplicaId target = ReplicaIdCodec.replica(hello.getTargetNode(), hello.getTargetDisk());
             Endpoint.parseStored(hello.getAddress());
-            boolean other = !cluster.equals(self.cluster()) && !cluster.equals(parent);
-            return other && !target.equals(self.self()) ? cluster : null;
+            boolean claims = cluster.equals(parent)
+                    ? hello.getLeadsTarget()
+                    : !cluster.equals(self.cluster()) && !target.equals(self.self());
+            return claims ? cluster : null;
         } catch (IllegalArgumentException malformed) {
             // The handshake rejects a malformed HELLO and reports the reason.
             return null;

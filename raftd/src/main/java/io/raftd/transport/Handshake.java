@@ -187,6 +187,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     /** Counts a client's connection, and returns the account that pays for it. */
     private Pool.Account charge(ChannelHandlerContext ctx, Hello hello, Credentials client)
             throws FrameException {
+        listener.links.checkNotWithdrawn();
         Listener.Admission admission = listener.admission;
         boolean named = !hello.getCluster().isEmpty();
         String claimed = listener.claim.refusal();

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param capabilities the capabilities that this node announces to other members
  * @param tls the node's TLS layer, or null if the node does not use TLS
  * @param rightsRevision supplies the field of that name in a HELLO
+ * @param process a random number that tells this process from one on a copy of its data directory
  */
 public record HandshakeInfo(
         Supplier<NodeStatus> status,
@@ -35,7 +36,8 @@ public record HandshakeInfo(
         int maxRequestBytes,
         PeerCapabilities capabilities,
         @Nullable NodeTls tls,
-        LongSupplier rightsRevision) {
+        LongSupplier rightsRevision,
+        long process) {
     ReplicaId self() {
         return status.get().self();
     }
@@ -67,6 +69,18 @@ public record HandshakeInfo(
 
     static FrameException mismatch(String message) {
         return new FrameException(ErrorCode.MISMATCH, message);
+    }
+
+    /** Returns the replica's address in this node's configuration, or null if it is no member. */
+    @Nullable
+    String storedAddress(ReplicaId replica) {
+        Configuration configuration = status.get().membership().configuration();
+        Member stored = configuration == null ? null : configuration.member(replica);
+        return stored == null ? null : stored.address();
+    }
+
+    boolean leads(ReplicaId replica) {
+        return self().equals(status.get().leader()) && storedAddress(replica) != null;
     }
 
     /** Returns whether a committed configuration has removed the replica. */
@@ -120,10 +134,9 @@ public record HandshakeInfo(
         if (now.cluster() != null) {
             hello.setCluster(Uuids.bytes(now.cluster()));
         }
-        Configuration configuration = now.membership().configuration();
-        Member stored = configuration == null ? null : configuration.member(now.self());
-        if (stored != null && !stored.address().equals(now.address())) {
-            hello.setStoredAddress(stored.address());
+        String stored = storedAddress(now.self());
+        if (stored != null && !stored.equals(now.address())) {
+            hello.setStoredAddress(stored);
         }
         return hello;
     }
@@ -140,6 +153,7 @@ public record HandshakeInfo(
                 .setMaxStateBytes(capabilities.maxStateBytes())
                 .setClusterTimeMs(now.machine().clusterTimeMs())
                 .setMaxRequestBytes(maxRequestBytes)
+                .setProcess(process)
                 .setRelays(true);
         if (now.cluster() != null) {
             welcome.setCluster(Uuids.bytes(now.cluster()));

@@ -64,11 +64,12 @@ final class InboundLink {
     }
 
     /**
-     * Throws if the peer has been removed from the cluster. After the handshake, this is checked
-     * only when a keepalive arrives, because the check has to fetch the node's status, which is
-     * costly.
+     * Throws if the peer has been removed from the cluster, or this node has withdrawn. After the
+     * handshake, this is checked only when a keepalive arrives, because the check has to fetch the
+     * node's status, which is costly.
      */
     void checkMembership() throws FrameException {
+        links.checkNotWithdrawn();
         if (kind == FrameKind.MESSAGE && links.local.hasRemoved(from)) {
             throw links.local.removed(from);
         }

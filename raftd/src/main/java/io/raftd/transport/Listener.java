@@ -21,9 +21,8 @@ import io.raftd.transport.accept.HttpClients;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.transport.accept.UnidentifiedConnections;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,8 +90,8 @@ public final class Listener {
     private @Nullable Channel channel;
     private @Nullable HttpClients http;
 
-    /** The clients that sent no cluster id in their HELLO. */
-    private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
+    /** The connected clients, and whether each has sent a cluster id in its HELLO. */
+    private final Map<Channel, Boolean> clients = new LinkedHashMap<>();
 
     /**
      * Creates a listener. The listener notifies {@code links} whenever a replica connects. This
@@ -176,7 +175,7 @@ public final class Listener {
     }
 
     private @Nullable String admitHttpClient(Channel accepted, Credentials caller) {
-        String claimed = claim.refusal();
+        String claimed = links.refusal() == null ? claim.refusal() : links.refusal();
         return claimed != null
                 ? claimed
                 : admitClient(accepted, admission.connections().account(caller), false);
@@ -194,16 +193,27 @@ public final class Listener {
      */
     void onHello(Hello hello) {
         if (claim.heard(hello, local.status().get(), sockets.loop().ticker().nanoTime())) {
-            String why = String.valueOf(claim.refusal());
-            log.warn("clients are refused: {}", why);
-            for (Channel client : List.copyOf(clientsWithoutCluster)) {
-                if (client.pipeline().get(FrameEncoder.class) == null) {
-                    client.close();
-                } else {
-                    rejectHandler.refuse(client, ErrorCode.MISMATCH, why);
-                }
-            }
+            dismiss(String.valueOf(claim.refusal()), false);
         }
+    }
+
+    /** Disconnects all clients, because the node has turned out to be a copy. */
+    public void dismissAll(String why) {
+        dismiss(why, true);
+    }
+
+    private void dismiss(String why, boolean all) {
+        log.warn("clients are refused: {}", why);
+        Map.copyOf(clients).forEach((client, named) -> {
+            if (named && !all) {
+                return;
+            }
+            if (client.pipeline().get(FrameEncoder.class) == null) {
+                client.close();
+            } else {
+                rejectHandler.refuse(client, ErrorCode.MISMATCH, why);
+            }
+        });
     }
 
     /**
@@ -219,12 +229,10 @@ public final class Listener {
         accepted.config()
                 .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
                 .maxMessagesPerRead(CLIENT_READS);
-        if (!named) {
-            clientsWithoutCluster.add(accepted);
-        }
+        clients.put(accepted, named);
         accepted.closeFuture().addListener(closed -> {
             account.release(1);
-            clientsWithoutCluster.remove(accepted);
+            clients.remove(accepted);
         });
         return null;
     }

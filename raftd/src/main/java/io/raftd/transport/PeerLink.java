@@ -70,7 +70,7 @@ public final class PeerLink implements ForwardingLink {
     private boolean dirty;
     private boolean denied;
     private @Nullable Long lostAt;
-    private @Nullable UUID disk;
+    private Welcome answer = Welcome.getDefaultInstance();
     private final long createdAt;
 
     /** Whether the last logged problem may only have been a peer that starts later. */
@@ -78,7 +78,6 @@ public final class PeerLink implements ForwardingLink {
 
     private int failures;
     private int unanswered;
-    private int peerLevel;
     private Runnable whenReady = () -> {};
     private @Nullable Long roundTripUs;
     /**
@@ -125,7 +124,7 @@ public final class PeerLink implements ForwardingLink {
 
     /** Returns whether the node at the other end has reported at least this feature level. */
     boolean supports(int level) {
-        return peerLevel >= level;
+        return answer.getFeatureLevel() >= level;
     }
 
     /** Sends this node's health, if the peer understands that. */
@@ -152,6 +151,11 @@ public final class PeerLink implements ForwardingLink {
         return name;
     }
 
+    /** See {@link CopyCheck}, for which a failure is normal. */
+    private boolean callsItself() {
+        return forwards() && links.local.self().equals(target);
+    }
+
     boolean forwards() {
         return receiver != null;
     }
@@ -168,7 +172,12 @@ public final class PeerLink implements ForwardingLink {
     /** Returns the disk id that the other node last named in a handshake, or null. */
     @Nullable
     UUID disk() {
-        return disk;
+        return answer.getDisk().size() == Uuids.BYTES ? Uuids.uuid(answer.getDisk()) : null;
+    }
+
+    /** Returns the process that has last answered, or 0 for an older release. */
+    long process() {
+        return answer.getProcess();
     }
 
     /** Returns the time since a working connection was lost, or 0. */
@@ -216,7 +225,7 @@ public final class PeerLink implements ForwardingLink {
     void dial() {
         waiting = false;
         attempts++;
-        if (!closed) {
+        if (!closed && !links.isClosed()) {
             dialledAt = dialer.nanoTime();
             dialer.resolve(address, this::connect, this::failed);
         }
@@ -318,7 +327,7 @@ public final class PeerLink implements ForwardingLink {
         hangUp();
         boolean early =
                 lostAt == null && mayStartLater && dialer.nanoTime() - createdAt < START_NANOS;
-        if (!closed && (!why.equals(problem) || wasEarly && !early)) {
+        if (!closed && !callsItself() && (!why.equals(problem) || wasEarly && !early)) {
             log.atLevel(early ? Level.INFO : Level.WARN).log("no connection to {}: {}", name, why);
             wasEarly = early;
             problem = why;
@@ -383,7 +392,9 @@ public final class PeerLink implements ForwardingLink {
     Hello hello() {
         Hello.Builder hello = links.local.hello().setPurpose(purpose);
         if (target != null) {
-            hello.setTargetNode(target.node()).setTargetDisk(Uuids.bytes(target.disk()));
+            hello.setTargetNode(target.node())
+                    .setTargetDisk(Uuids.bytes(target.disk()))
+                    .setLeadsTarget(links.local.leads(target));
         }
         if (purpose == Hello.Purpose.BIRTH) {
             hello.clearCluster();
@@ -428,7 +439,7 @@ public final class PeerLink implements ForwardingLink {
             return;
         }
         int level = welcome.getFeatureLevel();
-        if (target != null) {
+        if (target != null && !callsItself()) {
             links.events.met(target, new PeerCapabilities(level, welcome.getMaxStateBytes()));
         }
         FrameException outdated = links.local.outdated(welcome.getNode(), level);
@@ -436,7 +447,7 @@ public final class PeerLink implements ForwardingLink {
             failed(String.valueOf(outdated.getMessage()));
             return;
         }
-        disk = welcome.getDisk().size() == Uuids.BYTES ? Uuids.uuid(welcome.getDisk()) : null;
+        answer = welcome;
         if (target == null && links.isDeadEnd(address, welcome)) {
             failed(welcome.getNode() + " belongs to no cluster yet", true);
             return;
@@ -445,7 +456,6 @@ public final class PeerLink implements ForwardingLink {
         ready = connection;
         reset = false;
         problem = null;
-        peerLevel = level;
         whenReady.run();
         if (receiver == null) {
             log.info("connected to {}", name);

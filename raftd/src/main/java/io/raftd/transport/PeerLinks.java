@@ -9,6 +9,7 @@ import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameException;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Hello.Purpose;
 import io.raftd.protocol.wire.Joiner;
@@ -98,6 +99,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     private List<String> joinAddresses = List.of();
     private boolean open;
     private boolean closed;
+    private @Nullable String refusal;
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
@@ -485,7 +487,28 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     @Override
     public boolean isClaimed() {
-        return claimed.getAsBoolean();
+        return refusal != null || claimed.getAsBoolean();
+    }
+
+    /** Ends all contact with other nodes and with clients, until the process ends. */
+    void withdraw(String why) {
+        refusal = why;
+        close();
+    }
+
+    /** Returns why this node refuses every caller, or null. */
+    public @Nullable String refusal() {
+        return refusal;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void checkNotWithdrawn() throws FrameException {
+        if (refusal != null) {
+            throw HandshakeInfo.mismatch(refusal);
+        }
     }
 
     @Override

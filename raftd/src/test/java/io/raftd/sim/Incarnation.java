@@ -44,7 +44,9 @@ import io.raftd.server.RequestLimits;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
+import io.raftd.transport.CopyCheck;
 import io.raftd.transport.HandshakeInfo;
+import io.raftd.transport.PeerLinks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,6 +101,7 @@ final class Incarnation implements NodeHost {
     private final Map<ReplicaId, Integer> peerLevels = new HashMap<>();
 
     private @Nullable NodeStatus status;
+    private boolean listening;
     private boolean dead;
     private boolean hadDiskFault;
     private boolean stopping;
@@ -119,7 +122,9 @@ final class Incarnation implements NodeHost {
         storage = stored.opened().storage();
         recovered = stored.opened().recovered();
         watched = world.invariants().watch(recovered.self());
-        check(stored);
+        if (!world.isCopy()) {
+            check(stored);
+        }
 
         disk = new SimDisk(world.events(), random.fork("disk"), machine.files(), machine::died);
         wire = new SimWire(world, machine);
@@ -130,7 +135,8 @@ final class Incarnation implements NodeHost {
                 setup.requests().maxBytes(),
                 machine.capabilities(),
                 null,
-                () -> 0);
+                () -> 0,
+                random.fork("process").bits());
         sockets = world.isOperated()
                 ? new SimSockets(world, machine, this, handshake, random.fork("sockets"))
                 : null;
@@ -218,18 +224,27 @@ final class Incarnation implements NodeHost {
 
     void start() {
         background.forEach(SimDisk::resume);
-        if (sockets != null) {
-            sockets.links().open();
-            sockets.links()
-                    .askToJoin(machine.commandLine().join().stream()
-                            .map(Endpoint::parse)
-                            .toList());
+        if (sockets == null) {
+            assembly.start();
+        } else {
+            CopyCheck.run(sockets.links(), machine.address(), machine::note, this::listen);
         }
+    }
+
+    private void listen() {
+        listening = true;
+        PeerLinks links = sockets().links();
+        links.open();
+        links.askToJoin(
+                machine.commandLine().join().stream().map(Endpoint::parse).toList());
         assembly.start();
     }
 
     @Override
     public Ports wrap(Ports ports) {
+        if (world.isCopy()) {
+            return ports;
+        }
         return ports.with(
                 new WatchedStorage(
                         ports.storage(), watched.durableState(), world.timeline(), machine),
@@ -277,7 +292,7 @@ final class Incarnation implements NodeHost {
 
     @Nullable
     SimServer server() {
-        return server;
+        return listening ? server : null;
     }
 
     boolean isAlive() {
@@ -549,6 +564,10 @@ final class Incarnation implements NodeHost {
         }
         NodeStatus before = status;
         status = node.status();
+        if (world.isCopy()) {
+            endTurn();
+            return;
+        }
         machine.reported(status);
         if (status.membership().index() > 0) {
             machine.joined();
@@ -568,6 +587,10 @@ final class Incarnation implements NodeHost {
         }
 
         checkNoBusyLoop(before, status);
+        endTurn();
+    }
+
+    private void endTurn() {
         List<Runnable> replies = List.copyOf(answers);
         answers.clear();
         replies.forEach(Runnable::run);

@@ -22,6 +22,7 @@ import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
 import io.raftd.transport.HandshakeInfo;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Stands in for the client connections of one simulated process, so that it answers raftctl. */
 public final class SimServer {
@@ -44,6 +45,11 @@ public final class SimServer {
 
     public boolean isClosed() {
         return !process.isAlive();
+    }
+
+    /** Returns why the node refuses its clients, or null. */
+    public @Nullable String refusal() {
+        return process.sockets().links().refusal();
     }
 
     public Welcome welcome() {

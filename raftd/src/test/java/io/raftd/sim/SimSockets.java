@@ -185,6 +185,8 @@ final class SimSockets implements Dialer, PeerLinks.LinkEvents {
         @Override
         public void write(Object sent) {
             if (sent instanceof Message message) {
+                Violation.unless(
+                        called().world == world, "A copy takes part in the original: %s", message);
                 world.invariants().sent(message);
                 Packet<Message> packet = Packet.of(message);
                 var transmission = new SimNetwork.Transmission(

@@ -60,6 +60,7 @@ public final class Simulator {
     private final boolean operated;
     private final List<BiConsumer<SimNode, Event>> observers = new ArrayList<>();
 
+    private boolean copy;
     private boolean faulty;
     private boolean working;
 
@@ -92,6 +93,17 @@ public final class Simulator {
         Simulator other = new Simulator(plan, neighbourhood, addresses, founders, true);
         other.founders.drawCommandLines(autopilots);
         return other;
+    }
+
+    /** Adds machines for copies of this cluster's disks. No invariant watches what they store. */
+    public Simulator copies(List<String> addresses, double autopilots) {
+        Simulator other = neighbour(addresses, 0, autopilots);
+        other.copy = true;
+        return other;
+    }
+
+    boolean isCopy() {
+        return copy;
     }
 
     private static List<String> firstAddresses(SimPlan plan) {

@@ -75,7 +75,16 @@ class AddressClaimTest {
     }
 
     @Test
-    void ignoresClaimFromParentCluster() {
+    void leaderOfTheParentClusterCountsAtOnce() {
+        AddressClaim restored = new AddressClaim(OTHER);
+        Hello hello = claimingHello().toBuilder().setLeadsTarget(true).build();
+        assertThat(restored.heard(hello, alone, 0)).isTrue();
+        assertThat(restored.refusal())
+                .contains("--join 127.0.0.1:7002", "stop all nodes of the old cluster");
+    }
+
+    @Test
+    void ignoresLeftoversOfTheParentCluster() {
         assertNoClaim(new AddressClaim(OTHER), alone, h -> h);
     }
 

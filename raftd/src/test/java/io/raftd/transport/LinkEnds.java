@@ -49,7 +49,9 @@ public final class LinkEnds {
             if (!hello.getCluster().isEmpty() && called.local.cluster() == null) {
                 throw HandshakeInfo.mismatch(hello.getTargetNode() + " belongs to no cluster yet");
             }
-            accepted = called.accept(hello);
+            if (hello.getPurpose() != Hello.Purpose.CLIENT) {
+                accepted = called.accept(hello);
+            }
             return Frame.of(
                     FrameKind.WELCOME, 0, called.local.welcome().toByteArray(), Frame.EMPTY);
         } catch (FrameException e) {

@@ -456,7 +456,8 @@ class PeerLinksTest {
                                 1,
                                 TestNode.CAPABILITIES,
                                 null,
-                                () -> 0)));
+                                () -> 0,
+                                0)));
                 awaitProblem("it stopped answering");
                 port.accept().close();
             }
@@ -495,7 +496,8 @@ class PeerLinksTest {
                         1 << 20,
                         TestNode.CAPABILITIES,
                         null,
-                        () -> 0);
+                        () -> 0,
+                        0);
                 accepted.getOutputStream().write(TestClient.welcome(local));
                 long before = usedBytes();
                 await().atMost(SOON).until(() -> {

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
@@ -48,6 +49,8 @@ final class TestNode implements AutoCloseable {
 
     /** With this value, a link times out after one second of silence. */
     private static final long ELECTION_TIMEOUT_MS = 200;
+
+    private static final AtomicLong PROCESSES = new AtomicLong();
 
     final List<Input> received = new CopyOnWriteArrayList<>();
     /** For each report of a partly received message, the sender of that message. */
@@ -133,7 +136,8 @@ final class TestNode implements AutoCloseable {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
-        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, own, tls, () -> 0);
+        HandshakeInfo local = new HandshakeInfo(
+                this::status, "test", 1 << 20, own, tls, () -> 0, PROCESSES.incrementAndGet());
         SocketDialer dialer =
                 new SocketDialer(sockets, host -> names.resolve(host), tls, faults, failures::add);
         links = onLoop(() -> new PeerLinks(dialer, local, electionTimeoutMs, events()));

@@ -135,7 +135,10 @@ record Rules(
         Task task = Task.of(applicant.node(), AutopilotAction.MOVE);
         String address = applicant.node().address();
         return Objects.requireNonNullElse(
-                first(notAlone(task, applicant, stored.address()), unreached(task, applicant)),
+                first(
+                        claim(task),
+                        notAlone(task, applicant, stored.address()),
+                        unreached(task, applicant)),
                 task.acting(
                         "it has moved from " + stored.address() + " to " + address,
                         new Update(name(stored), address, true)));
@@ -157,7 +160,7 @@ record Rules(
     /** A cluster of one may be a member of another that has lost its disk. That must not grow. */
     private @Nullable Task secondCluster(Task task, Applicant applicant) {
         if (claimed) {
-            return task.blocked("another cluster counts " + leader.node() + " as its member");
+            return claim(task);
         }
         return configuration.members().size() > 1
                         || applicant.rival() != null
@@ -167,6 +170,12 @@ record Rules(
                         "no other cluster must claim " + leader.node() + " for "
                                 + Phrases.duration(SILENCE_MS),
                         SILENCE_MS - applicant.aloneMs());
+    }
+
+    private @Nullable Task claim(Task task) {
+        return claimed
+                ? task.blocked("another cluster counts " + leader.node() + " as its member")
+                : null;
     }
 
     private @Nullable Task lowLevel(Task task) {

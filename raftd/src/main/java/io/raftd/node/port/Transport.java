@@ -41,7 +41,7 @@ public interface Transport {
 
     /**
      * Returns whether another cluster calls at this node's address, because it counts it as a
-     * member.
+     * member, or whether this node is a copy of one that runs elsewhere.
      */
     default boolean isClaimed() {
         return false;

@@ -109,6 +109,17 @@ class RivalsTest {
     }
 
     @Test
+    void leaderThatIsACopyMovesNobody() {
+        claimed = true;
+
+        for (int i = 0; i < 2 * SILENCE_TICKS; i++) {
+            assertThat(tick(COPY, Condition.LED, null))
+                    .extracting(Task::state)
+                    .isEqualTo(TaskState.BLOCKED);
+        }
+    }
+
+    @Test
     void secondNameOfAMemberIsNoMove() {
         assertThat(tick(COPY, Condition.LED, Sign.OWN_CONNECTION)).isNull();
     }
