@@ -9,6 +9,7 @@ import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -218,6 +219,10 @@ public record MemberAdvice(ClusterView view) {
         if (node.contact().obstacle() == Obstacle.DENIAL) {
             return List.of(Step.of("compare its certificate with yours:")
                     .command("tls", "show", node.address()));
+        }
+        List<Step> ofRefusal = WireText.advice(String.valueOf(node.error())).steps();
+        if (!ofRefusal.isEmpty()) {
+            return ofRefusal;
         }
         String witness = node.witness();
         if (witness != null) {

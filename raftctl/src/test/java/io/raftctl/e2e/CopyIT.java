@@ -100,6 +100,9 @@ class CopyIT {
                 .until(() -> n1.stderr().contains("clients are refused"));
         assertThat(original.ctl("-e", n1.address(), "kv", "put", "a", "stray").err())
                 .contains("to rejoin", "to keep the restored data");
+        assertThat(original.ctl("doctor").out())
+                .contains("next: to rejoin")
+                .doesNotContain("start raftd on that host");
 
         original.nodes().forEach(id -> original.get(id).stop());
         original.get("n2").start();

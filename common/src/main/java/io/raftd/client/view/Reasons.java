@@ -1,5 +1,6 @@
 package io.raftd.client.view;
 
+import io.raftd.client.Contact;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Reason.Code;
@@ -10,6 +11,7 @@ import io.raftd.quorum.Fitness;
 import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -207,7 +209,13 @@ final class Reasons {
                     node.name() + " is up according to " + node.witness()
                             + ", but this machine cannot reach it: " + node.error());
         } else if (!node.isReachable()) {
-            add(Code.UNREACHABLE, node.id(), node.name() + " is unreachable: " + node.error());
+            // The advice in a node's refusal is shown apart, unless that is about credentials.
+            String error = String.valueOf(node.error());
+            boolean denied = node.contact().obstacle() == Contact.Obstacle.DENIAL;
+            add(
+                    Code.UNREACHABLE,
+                    node.id(),
+                    node.name() + " is unreachable: " + (denied ? error : WireText.cause(error)));
         } else if (status != null && node.isDamaged()) {
             add(Code.DAMAGED, node.id(), damaged(status));
         } else if (progress != null && !progress.reachable() && !uninvited) {
