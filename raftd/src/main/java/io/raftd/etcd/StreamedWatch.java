@@ -67,7 +67,7 @@ final class StreamedWatch implements Watcher {
     }
 
     void open(WatchFeed feed, KeyRange keys) {
-        long from = start == 0 ? call.backend().revision() + 1 : Math.max(1, start);
+        long from = start == 0 ? call.backend().revision() + 1 : start;
         watch = feed.open(keys, from, previous, this);
     }
 

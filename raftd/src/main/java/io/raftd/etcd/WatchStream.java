@@ -158,7 +158,9 @@ final class WatchStream implements RpcListener {
 
     private void create(WatchCreateRequest request, KeySpan span) {
         KeyRange keys = Txns.range(span);
-        if (!keys.contains(keys.key())) {
+        if (request.getStartRevision() < 0) {
+            refuse("etcdserver: mvcc: required revision has been compacted");
+        } else if (!keys.contains(keys.key())) {
             refuse("mvcc: watcher range is empty");
         } else if (request.getWatchId() != 0 && watches.containsKey(request.getWatchId())) {
             refuse("mvcc: duplicate watch ID provided on the WatchStream");

@@ -2,6 +2,7 @@ package io.raftd.monitoring;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.names.NodeRole;
 import io.raftd.text.Advice;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class MonitoringPages implements NodeMonitor {
             "/readyz",
             "/readyz/serializable_read",
             "/readyz/linearizable_read",
+            "/readyz/non_learner",
             "/readyz/data_corruption");
 
     private final Path data;
@@ -136,6 +138,11 @@ public final class MonitoringPages implements NodeMonitor {
             }
             case "/readyz/data_corruption" ->
                 check(sample.etcdAlarms().contains("CORRUPT") ? "alarm activated: CORRUPT" : null);
+            case "/readyz/non_learner" ->
+                check(
+                        NodeRole.LEARNER.is(sample.status().getRole())
+                                ? "not supported for learner"
+                                : null);
             default -> check(null);
         };
     }

@@ -52,7 +52,7 @@ final class AccessRules {
             Right.NOTHING,
             "Authenticate Health/Check Health/Watch /version /metrics /health /livez /readyz"
                     + " /livez/serializable_read /readyz/serializable_read"
-                    + " /readyz/linearizable_read /readyz/data_corruption",
+                    + " /readyz/linearizable_read /readyz/data_corruption /readyz/non_learner",
             Right.LOGIN,
             "status barrier events_read trace_read activity_read log_stats snapshot_list"
                     + " archive_read MemberList Status Alarm",

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.fixture.EtcdTestClient;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.protocol.Endpoint;
@@ -19,7 +20,7 @@ class IdleWatchIT {
     final LiveCluster cluster = new LiveCluster(null, "--history=1s", "--max-state=16MiB");
 
     @Test
-    void watchOfAQuietKeyResumes() throws Exception {
+    void watchOfAQuietKeyResumesButNotFromANegativeRevision() throws Exception {
         cluster.bootstrap(1);
         try (var node = EtcdTestClient.connect(Endpoint.parse(cluster.address(1)))) {
             await().atMost(EtcdTestClient.BOUND).until(() -> node.status().getLeader() != 0);
@@ -41,6 +42,16 @@ class IdleWatchIT {
                             .extracting(event -> event.getKv().getModRevision())
                             .containsExactly(revision);
                 }
+                resume.getCreateRequestBuilder().setStartRevision(-1);
+                watch.send(resume.build());
+                assertThat(next(watch).toBuilder().clearHeader().build())
+                        .isEqualTo(WatchResponse.newBuilder()
+                                .setWatchId(-1)
+                                .setCreated(true)
+                                .setCanceled(true)
+                                .setCancelReason("etcdserver: mvcc: required revision has been"
+                                        + " compacted")
+                                .build());
             }
         }
     }

@@ -94,6 +94,8 @@ class MetricsServerTest {
         assertThat(ask("GET /readyz/data_corruption")).startsWith("200 ");
         run(SampledNodes.leader(Status.newBuilder().addAlarms("DIVERGED")));
         assertThat(ask("GET /readyz/data_corruption")).startsWith("503 ");
+        run(SampledNodes.learner());
+        assertThat(ask("GET /readyz/non_learner")).startsWith("503 ");
         run(SampledNodes.follower(false));
         for (String path : List.of("/health", "/readyz/linearizable_read")) {
             assertThat(ask("GET " + path)).startsWith("503 ");
@@ -101,6 +103,7 @@ class MetricsServerTest {
         for (String path : List.of(
                 "/health?serializable=true",
                 "/readyz?exclude=linearizable_read",
+                "/readyz/non_learner",
                 "/livez/serializable_read")) {
             assertThat(ask("GET " + path)).startsWith("200 ");
         }

@@ -20,6 +20,10 @@ final class SampledNodes {
         return of(Status.newBuilder().setRole("follower").setLeader("n2"), caughtUp);
     }
 
+    static NodeSample learner() {
+        return of(Status.newBuilder().setRole("learner").setLeader("n2"), true);
+    }
+
     static NodeSample leader(Status.Builder status) {
         return of(status.setRole("leader").setLeader("n1"), true);
     }
