@@ -1016,7 +1016,7 @@ function __raftctl_options
             printf '%s\t%s\n' --data-dir 'create a new cluster in this new or empty directory'
             printf '%s\t%s\n' --id 'with --data-dir: id of the only voter'
             printf '%s\t%s\n' --listen 'with --data-dir: address of the only voter'
-            printf '%s\t%s\n' --bump-revision 'with --data-dir: revisions to skip'
+            printf '%s\t%s\n' --bump-revision 'revisions to skip after the file\'s'
             printf '%s\t%s\n' --dry-run 'show the plan and change nothing'
             printf '%s\t%s\n' --stall-timeout 'fail after this long without progress (default 30s); the total time is unlimited unless you give --timeout'
         case 'snapshot install'

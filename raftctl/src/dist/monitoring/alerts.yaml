@@ -84,6 +84,21 @@ groups:
           summary: "The nodes of {{ $labels.job }} belong to {{ $value }} clusters"
           description: "next: raftctl status"
 
+      # Nodes that all start with empty disks form a new cluster, which looks healthy.
+      - alert: RaftdClusterChanged
+        expr: |
+          group by (job) (
+            group by (job, cluster_id) (raftd_cluster_info)
+            unless group by (job, cluster_id) (count_over_time(raftd_cluster_info[7d] offset 1h)))
+          and group by (job) (
+            group by (job, cluster_id) (count_over_time(raftd_cluster_info[7d]))
+            unless group by (job, cluster_id) (raftd_cluster_info))
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} is a new cluster, and may lack the data of the old one"
+          description: "next: raftctl status"
+
       - alert: RaftdCannotLoseANode
         expr: min by (job) (raftd_can_lose and raftd_voters > 1) == 0
         for: 5m

@@ -30,8 +30,8 @@ import java.util.function.UnaryOperator;
  * them until the {@code Commit} request. A failure before the commit therefore changes no key.
  */
 public final class RestoreSteps {
-    /** The timeout of the abort request that follows a failure. */
-    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(3);
+    /** The timeout of a request on which the outcome does not depend. */
+    private static final Duration OPTIONAL_TIMEOUT = Duration.ofSeconds(3);
 
     private final String activity;
     private final ClusterClient client;
@@ -117,6 +117,36 @@ public final class RestoreSteps {
         }
     }
 
+    /**
+     * Raises the store's revision to at least the given one. Returns false if the cluster's release
+     * or feature level is too old for that.
+     */
+    public boolean advance(long target) {
+        try {
+            stage(advanceStep(target), ByteString.EMPTY);
+            return true;
+        } catch (Failure e) {
+            if (e.code() != ErrorCode.REFUSED && e.code() != ErrorCode.INVALID) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /**
+     * Tries to add a revision without changes after a restore's. Clients that read the keys and
+     * then watch from the current revision are otherwise refused until the next write, because the
+     * restore has no events. That is no reason to report the restore as failed.
+     */
+    public void stepPast(long restored) {
+        call(advanceStep(restored + 1), ByteString.EMPTY, OPTIONAL_TIMEOUT);
+    }
+
+    private Restore advanceStep(long target) {
+        return step().setAdvance(Restore.Advance.newBuilder().setRevision(target))
+                .build();
+    }
+
     private Restore.Builder step() {
         return Restore.newBuilder().setId(id);
     }
@@ -198,7 +228,7 @@ public final class RestoreSteps {
         boolean dropped = call(
                         step().setAbort(Restore.Abort.getDefaultInstance()).build(),
                         ByteString.EMPTY,
-                        ABORT_TIMEOUT)
+                        OPTIONAL_TIMEOUT)
                 .ok();
         if (interrupted) {
             Thread.currentThread().interrupt();

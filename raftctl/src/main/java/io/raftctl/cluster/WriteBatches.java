@@ -1,5 +1,7 @@
 package io.raftctl.cluster;
 
+import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
@@ -14,6 +16,9 @@ import java.util.function.Consumer;
  * Groups writes into batches that the nodes accept as a {@link WideTxn}. A write is a put, a
  * delete, or a nested transaction with up to three conditions and at most one put or delete. The
  * same writes give the same batches, so a pass whose consumer does nothing is a plan.
+ *
+ * <p>Each object of Kubernetes gets a batch, and so a revision, of its own. kube-apiserver may cut
+ * a slow watcher off within a revision. The watcher resumes after it, and never learns of the rest.
  */
 public final class WriteBatches {
 
@@ -28,6 +33,7 @@ public final class WriteBatches {
     private final List<Txn.Op> batch = new ArrayList<>();
     private long bytes;
     private int inner;
+    private boolean lastIsAlone;
     private long count;
 
     /** Goes by the limits of the nodes that have answered the client so far. */
@@ -37,15 +43,24 @@ public final class WriteBatches {
         this.to = to;
     }
 
-    /** Adds a write, and may first pass on the batch. Fails if no node would accept the write. */
-    public void add(Txn.Op write) {
+    /**
+     * Adds a write, and may first pass on the batch. Fails if no node would accept the write.
+     *
+     * @param value the value that the key gets, or that it loses if it is deleted
+     */
+    public void add(Txn.Op write, ByteString key, ByteString value) {
         checkSize(write.getPut());
         write.getTxn().getThenList().forEach(nested -> checkSize(nested.getPut()));
         int maxWrites = WideTxn.capacity(count, Math.max(inner, WideTxn.inner(write)));
-        if (batch.size() >= maxWrites || bytes + write.getSerializedSize() > maxBytes) {
+        boolean alone = KubernetesObjects.isOne(key, value);
+        if (alone
+                || lastIsAlone
+                || batch.size() >= maxWrites
+                || bytes + write.getSerializedSize() > maxBytes) {
             flush();
         }
         batch.add(write);
+        lastIsAlone = alone;
         bytes += write.getSerializedSize();
         inner = Math.max(inner, WideTxn.inner(write));
     }

@@ -96,12 +96,12 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
         LockQueues queues = new LockQueues();
         compare("Copying", item -> {
             if (!queues.offer(item)) {
-                batches.add(ImportTarget.put(item, checked));
+                batches.add(ImportTarget.put(item, checked), item.getKey(), item.getValue());
             }
         });
         batches.flush();
         for (KeyValue item : queues.oldestFirst()) {
-            batches.add(ImportTarget.put(item, checked));
+            batches.add(ImportTarget.put(item, checked), item.getKey(), item.getValue());
             batches.flush();
         }
     }

@@ -162,7 +162,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 });
                 file.forEach(put -> {
                     // The comparison is larger than the write, so it decides what fits.
-                    batches.add(comparison(put));
+                    batches.add(comparison(put), put.getKey(), put.getValue());
                     batch.add(put);
                 });
                 batches.flush();

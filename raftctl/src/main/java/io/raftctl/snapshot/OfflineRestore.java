@@ -29,12 +29,6 @@ final class OfflineRestore {
     /** Addresses that a node can listen on but that peers cannot connect to. */
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
-    /**
-     * The largest value of {@code --bump-revision}. It keeps revisions well below 2^53, because
-     * many JSON parsers round larger numbers.
-     */
-    private static final long MAX_BUMP = 1_000_000_000_000_000L;
-
     private OfflineRestore() {}
 
     /**
@@ -96,12 +90,6 @@ final class OfflineRestore {
         if (WILDCARDS.contains(address.host())) {
             throw Failure.usage("other nodes cannot connect to --listen " + address)
                     .withNext("use the name or IP address of this host");
-        }
-        if (args.bump < NewCluster.DEFAULT_BUMP || args.bump > MAX_BUMP) {
-            throw Failure.usage("--bump-revision " + args.bump + " is not between "
-                            + NewCluster.DEFAULT_BUMP + " and " + MAX_BUMP)
-                    .withNext(
-                            "for a second restore: --bump-revision " + 2 * NewCluster.DEFAULT_BUMP);
         }
         return address.toString();
     }

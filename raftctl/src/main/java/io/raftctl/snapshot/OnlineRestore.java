@@ -9,8 +9,10 @@ import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
 import io.raftd.client.view.ClusterView;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
@@ -20,10 +22,11 @@ import io.raftd.protocol.wire.Restoring;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces all keys of a running cluster with the keys in a snapshot file. The operator must
@@ -40,8 +43,11 @@ final class OnlineRestore {
         this.file = file;
     }
 
-    /** Performs the restore, or only plans it in a dry run. */
-    RestoreDocument execute(RestoreSource source, boolean dryRun) {
+    /**
+     * Performs the restore, or only plans it in a dry run. {@code bump} is the value of
+     * --bump-revision.
+     */
+    RestoreDocument execute(RestoreSource source, @Nullable Long bump, boolean dryRun) {
         if (source.bytes() > RestoreSource.maxBytes()) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
@@ -51,7 +57,8 @@ final class OnlineRestore {
                     .withNext("create a new cluster from it with --data-dir, --id and --listen");
         }
         try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
-            RestoreDocument plan = plan(probe, source);
+            ClusterView view = view(probe);
+            RestoreDocument plan = plan(probe, view, source, bump);
             if (dryRun) {
                 return plan;
             }
@@ -59,7 +66,7 @@ final class OnlineRestore {
                     .ask(
                             "Replace all keys of the cluster? Every later change is lost.",
                             plan.consequences().toArray(String[]::new));
-            long revision = restore(probe, source, plan.revisionBefore());
+            long revision = restore(probe, plan, mayHaveWatches(view));
             globals.invocation().changed();
             plan.accounts().lines().forEach(globals::say);
             return new RestoreDocument(
@@ -69,12 +76,13 @@ final class OnlineRestore {
                     plan.clusterId(),
                     plan.keysBefore(),
                     plan.revisionBefore(),
+                    plan.jumpTo(),
                     revision);
         }
     }
 
-    private RestoreDocument plan(ClusterProbe probe, RestoreSource source) {
-        ClusterView view = view(probe);
+    private RestoreDocument plan(
+            ClusterProbe probe, ClusterView view, RestoreSource source, @Nullable Long bump) {
         UUID cluster = view.clusterId();
         if (cluster == null) {
             throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
@@ -82,6 +90,12 @@ final class OnlineRestore {
         }
         Scan any = Scan.newBuilder().setLimit(1).build();
         Page now = Failure.check(probe.client().scan(any)).response().getPage();
+        // Clients may know revisions that this cluster has never had, also from after the backup.
+        long saved = source.contents().revision();
+        boolean jumps = bump != null
+                || saved > now.getRevision()
+                || !source.contents().clusterId().equals(cluster.toString());
+        long least = saved + (bump == null ? NewCluster.DEFAULT_BUMP : bump);
         return new RestoreDocument(
                 file,
                 source,
@@ -89,7 +103,14 @@ final class OnlineRestore {
                 cluster.toString(),
                 now.getKeys(),
                 now.getRevision(),
+                jumps && least > now.getRevision() ? least : null,
                 null);
+    }
+
+    private static boolean mayHaveWatches(ClusterView view) {
+        return view.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .anyMatch(status -> status.getFeatureLevel() >= MvccCommand.LEVEL);
     }
 
     private ClusterView view(ClusterProbe probe) {
@@ -109,19 +130,24 @@ final class OnlineRestore {
      * Uploads the keys, commits the restore, and returns the revision of the restored keys. The
      * restore is aborted if a failure or an interrupt occurs before the commit.
      */
-    private long restore(ClusterProbe probe, RestoreSource source, long revisionBefore) {
+    private long restore(ClusterProbe probe, RestoreDocument plan, boolean watched) {
+        RestoreSource source = plan.source();
         RestoreSteps steps = new RestoreSteps("restore", probe.client(), timeouts.begin(globals));
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts;
                 ProgressReporter progress = globals.progress()) {
-            stage(steps, source, progress);
+            stage(steps, plan, progress);
             Restoring.Builder event = Restoring.newBuilder()
                     .setIndex(source.contents().index())
                     .setKeys(source.keys());
-            return steps.commit(
+            long revision = steps.commit(
                     Request.newBuilder().setRestoring(event),
                     Restore.Commit.newBuilder(),
-                    failure -> unknown(failure, Math.max(revisionBefore, steps.revision())));
+                    failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
+            if (watched) {
+                steps.stepPast(revision);
+            }
+            return revision;
         }
     }
 
@@ -134,7 +160,8 @@ final class OnlineRestore {
                         Step.note("or run this command again"));
     }
 
-    private static void stage(RestoreSteps steps, RestoreSource source, ProgressReporter progress) {
+    private void stage(RestoreSteps steps, RestoreDocument plan, ProgressReporter progress) {
+        RestoreSource source = plan.source();
         try {
             steps.begin(source.totals(), 0);
             TransferMeter meter = new TransferMeter(progress, "Sending the keys");
@@ -145,6 +172,12 @@ final class OnlineRestore {
                 sent[0] += batch.stream().mapToLong(RestoreStep.Pair::bytes).sum();
                 meter.show(sent[0], source.bytes());
             });
+            if (plan.jumpTo() != null && !steps.advance(plan.jumpTo())) {
+                globals.say("warning: revisions and lock tokens may repeat, because they cannot"
+                        + " jump below feature level " + RestoreStep.IMPORT_LEVEL);
+                globals.say(
+                        "  next: raise the level and restore again, or restore with --data-dir");
+            }
         } catch (RuntimeException e) {
             throw steps.abort(e);
         }

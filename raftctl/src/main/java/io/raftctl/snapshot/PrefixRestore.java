@@ -262,9 +262,12 @@ final class PrefixRestore {
                 kept.add(key);
                 return;
             }
-            batches.add(Txn.Op.newBuilder()
-                    .setPut(Txn.Put.newBuilder().setKey(key).setValue(value))
-                    .build());
+            batches.add(
+                    Txn.Op.newBuilder()
+                            .setPut(Txn.Put.newBuilder().setKey(key).setValue(value))
+                            .build(),
+                    key,
+                    value);
         }
 
         private void delete(KeyValue item) {
@@ -273,10 +276,13 @@ final class PrefixRestore {
                 kept.add(item);
             } else {
                 deleted++;
-                batches.add(Txn.Op.newBuilder()
-                        .setDelete(Txn.Delete.newBuilder()
-                                .setKeys(KeySpan.newBuilder().setKey(item.getKey())))
-                        .build());
+                batches.add(
+                        Txn.Op.newBuilder()
+                                .setDelete(Txn.Delete.newBuilder()
+                                        .setKeys(KeySpan.newBuilder().setKey(item.getKey())))
+                                .build(),
+                        item.getKey(),
+                        item.getValue());
             }
         }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keysBefore the number of keys before the restore
  * @param revisionBefore the key-value store's revision before the restore
+ * @param jumpTo the revision to which the store moves first, or null if it is high enough
  * @param revision the revision after the restore, or null if the restore is only planned
  */
 record RestoreDocument(
@@ -26,6 +27,7 @@ record RestoreDocument(
         String clusterId,
         long keysBefore,
         long revisionBefore,
+        @Nullable Long jumpTo,
         @Nullable Long revision)
         implements Document {
     @Override
@@ -49,6 +51,9 @@ record RestoreDocument(
         if (!contents.clusterId().equals(clusterId)) {
             lines.add(file.name() + " is from another cluster: "
                     + contents.clusterId().substring(0, 8));
+        }
+        if (jumpTo != null) {
+            lines.add("The revision jumps to " + jumpTo + ", so that no lock token repeats");
         }
         lines.addAll(accounts.lines());
         return lines;

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * data directory of a new cluster.
  */
 final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
+    /**
+     * The largest value of {@code --bump-revision}. It keeps revisions well below 2^53, because
+     * many JSON parsers round larger numbers.
+     */
+    private static final long MAX_BUMP = 1_000_000_000_000_000L;
+
     private final SnapshotArgument file = new SnapshotArgument();
 
     private @Nullable Path directory;
@@ -35,7 +41,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Replace all keys with the keys in a file",
                 "Verifies the file, then asks for confirmation.",
-                "The file may come from another cluster.",
+                "The file may come from another cluster. The revision then jumps past the"
+                        + " file's, as it does with --data-dir.",
                 "All keys change in one write, on all nodes. Until that write, nothing changes.",
                 "The store's revision (its counter of changes) keeps growing and is not"
                         + " reset to the file's revision. The restore does not change the"
@@ -88,7 +95,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .takes(String.class, value -> listen = value);
         syntax.option("--bump-revision")
                 .label("N")
-                .about("with --data-dir: revisions to skip (default 1000000000)")
+                .about("revisions to skip after the file's (default 1000000000)")
                 .takes(Long.class, value -> bump = value);
         ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
@@ -109,6 +116,12 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                                     : "--prefix cannot be used with --data-dir")
                     .withNext("omit --prefix to restore all keys");
         }
+        if (bump != null && (bump < NewCluster.DEFAULT_BUMP || bump > MAX_BUMP)) {
+            throw Failure.usage("--bump-revision " + bump + " is not between "
+                            + NewCluster.DEFAULT_BUMP + " and " + MAX_BUMP)
+                    .withNext(
+                            "for a second restore: --bump-revision " + 2 * NewCluster.DEFAULT_BUMP);
+        }
         if (directory != null) {
             if (id == null || listen == null) {
                 throw Failure.usage("--data-dir needs --id and --listen")
@@ -119,9 +132,9 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
             OfflineRestore.run(
                     globals(),
                     new OfflineRestore.Arguments(file, directory, id, listen, skipped, dryRun));
-        } else if (bump != null) {
-            throw Failure.usage("--bump-revision needs --data-dir")
-                    .withNext("omit it: a running cluster never repeats its own revisions");
+        } else if (bump != null && prefix != null) {
+            throw Failure.usage("--bump-revision cannot be used with --prefix")
+                    .withNext("omit --prefix to restore all keys");
         } else if (id != null || listen != null) {
             throw Failure.usage("--id and --listen need --data-dir")
                     .withNext(
@@ -139,7 +152,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
             RestoreSource source = RestoreSource.read(opened);
             if (prefix == null) {
                 OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
-                globals().output().print(restore.execute(source, dryRun));
+                globals().output().print(restore.execute(source, bump, dryRun));
             } else {
                 try (ClusterClient client = globals().clients().forBulk()) {
                     new PrefixRestore(globals(), client, opened.input(), source, prefix)

@@ -104,6 +104,11 @@ final class Reversal {
         return after.getKey();
     }
 
+    /** Returns the value that the undo puts back or deletes. */
+    ByteString value() {
+        return (action() == Action.DELETE ? after : before).getValue();
+    }
+
     /** Returns the lease that the key needs to come back, or 0. */
     long lease() {
         return before.getLease();

@@ -144,7 +144,7 @@ final class Undo {
             progress.accept(reversed);
         });
         for (Reversal reversal : plan.reversed()) {
-            batches.add(reversal.write());
+            batches.add(reversal.write(), reversal.key(), reversal.value());
             batch.add(reversal);
         }
         batches.flush();

@@ -46,7 +46,8 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                         + " commits a restore. 'raftctl log show' finds the entries.",
                 "A key that was written since stays, also if that happens during the undo. An"
                         + " expiring key comes back if its lease still lives. A lock never does.",
-                "Up to 127 keys change atomically. If the command stops partway, run it again.",
+                "Up to 127 keys change atomically, but Kubernetes' objects one by one.",
+                "If the command stops partway, run it again.",
                 "If the history no longer has the change, raftctl replays the log, which takes as"
                         + " much memory as a node's state.",
                 "Exit code 7: no node reaches back to the entries.",

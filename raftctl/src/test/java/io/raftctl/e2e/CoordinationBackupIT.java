@@ -126,7 +126,10 @@ class CoordinationBackupIT {
             assertThat(client.get("plain").orElseThrow().value()).hasToString("saved");
             assertThat(client.get("expiring")).isEmpty();
             assertThat(client.get("running")).isEqualTo(running);
-            assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 2);
+            assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 3);
+            assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 2), "--", "false")
+                            .err())
+                    .contains("exited with 1 on the put");
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 1))
                             .exit())
                     .isEqualTo(7);

@@ -79,11 +79,38 @@ class SmallRequestsIT {
                         .getPutBuilder()
                         .setKey(key)
                         .setValue(ByteString.copyFrom(new byte[740]));
-                batches.add(Txn.Op.newBuilder().setTxn(ifAbsent).build());
+                batches.add(Txn.Op.newBuilder().setTxn(ifAbsent).build(), key, ByteString.EMPTY);
             }
             batches.flush();
             assertThat(batches.count()).isEqualTo(3);
         }
         assertThat(cluster.look("kv", "scan").getAsJsonArray("items")).hasSize(3 * 127);
+    }
+
+    @Test
+    void onlyObjectsOfKubernetesGetARevisionEach() throws IOException {
+        String keys = """
+                {"key": "/registry/a", "value": "k8s"}
+                {"key": "/registry/b", "value": "{\\"apiVersion\\":\\"1\\"}"}
+                {"key": "/s", "value": "k8s\\u0000pod"}
+                {"key": "/t", "value": "plain"}
+                {"key": "/u", "value": "k8s:enc:secret"}
+                {"key": "/v", "value": "{\\"apiVersion\\":\\"1\\",\\"creationTimestamp\\":\\"1\\"}"}
+                {"key": "/w", "value": "plain"}
+                {"key": "x", "value": "k8s:enc:copy"}
+                """;
+        String backup = temp.resolve("b.snap").toString();
+        cluster.look(
+                "kv", "import", Files.writeString(temp.resolve("keys"), keys).toString());
+        assertThat(revision()).isEqualTo(1 + 6);
+        cluster.look("snapshot", "save", backup);
+        cluster.look("undo", "--revision", "2..7", "--yes");
+        assertThat(revision()).isEqualTo(1 + 2 * 6);
+        cluster.look("snapshot", "restore", backup, "--prefix", "/", "--yes");
+        assertThat(revision()).isEqualTo(1 + 3 * 6);
+    }
+
+    private long revision() {
+        return cluster.status().getAsJsonObject("history").get("revision").getAsLong();
     }
 }

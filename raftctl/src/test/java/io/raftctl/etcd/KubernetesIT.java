@@ -4,6 +4,7 @@ import static io.raftctl.etcd.ClientPrograms.awaitOutput;
 import static io.raftctl.etcd.ClientPrograms.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.e2e.OperatedCluster;
@@ -13,13 +14,21 @@ import io.raftd.testing.Ended;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KubernetesIT {
     private static final Path BIN = Path.of(System.getProperty("kubernetes.bin", ""));
     private static final String MAPS = "/api/v1/namespaces/shop/configmaps";
+    private static final String KEYS = "/registry/configmaps/shop/";
+    private static final int OBJECTS = 400;
 
     @RegisterExtension
     final OperatedCluster daemons = new OperatedCluster();
@@ -42,6 +53,12 @@ class KubernetesIT {
 
     private final int port = LoopbackPorts.free(1).get(0);
     private final String token = UUID.randomUUID().toString();
+    private final List<Informer> informers = new ArrayList<>();
+
+    @AfterEach
+    void stopInformers() {
+        informers.forEach(Informer::close);
+    }
 
     /**
      * Runs with the API server's watch cache on and off. With the cache on, the server relies on
@@ -147,6 +164,88 @@ class KubernetesIT {
         assertThat(etcdctl(address, "lease timetolive --keys", lease)).contains("600s", "[later]");
         assertThat(etcdctl(address, "get session")).contains("alive");
         assertThat(controllers.process().isAlive()).isTrue();
+    }
+
+    @Test
+    void watchersAgreeWithTheStoreAfterEachRepair() throws Exception {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        startServer(daemons.endpoints(), "");
+        createWatchedObjects();
+        String backup = programs.directory() + "/backup.snap";
+        daemons.succeed("snapshot", "save", backup);
+        Path export = Files.writeString(
+                programs.directory().resolve("keys.jsonl"),
+                daemons.inside("kv", "export", KEYS).out());
+
+        repair("undo", "--revision", deleteObjects());
+        assertThat(kubectl("get --raw /metrics").finish().lines())
+                .as("the server has cut slow watchers off")
+                .anyMatch(
+                        line -> line.matches("apiserver_terminated_watchers_total.*configmaps.*"));
+        deleteObjects();
+        repair("snapshot", "restore", backup, "--prefix", KEYS);
+        deleteObjects();
+        repair("kv", "import", export.toString());
+        deleteObjects();
+        kubectl("create configmap surplus").finish();
+        repair("snapshot", "restore", backup);
+
+        LiveNode node = daemons.get("n1");
+        node.kill();
+        OperatedCluster.delete(node.data());
+        node.start();
+        daemons.awaitHealthy();
+        repair("snapshot", "restore", backup);
+    }
+
+    /** The objects exceed the buffers between the server and a slow watcher. */
+    private void createWatchedObjects() throws Exception {
+        String object = """
+                {"apiVersion": "v1", "kind": "ConfigMap",
+                 "metadata": {"name": "c%d"}, "data": {"v": "%s"}}""";
+        Files.write(
+                programs.directory().resolve("objects.json"),
+                IntStream.range(0, OBJECTS)
+                        .mapToObj(i -> object.formatted(i, "x".repeat(32_000)))
+                        .toList());
+        kubectl("create namespace shop").finish();
+        kubectl("create --validate=false -f objects.json").finish();
+        HttpClient http = Informer.client(programs.directory().resolve("apiserver.crt"));
+        for (int ms : new int[] {0, 5, 30}) {
+            informers.add(new Informer(
+                    http, "https://127.0.0.1:" + port + MAPS, token, Duration.ofMillis(ms)));
+        }
+        awaitAgreement("the start");
+    }
+
+    /** Returns the revision of the deletion. */
+    private String deleteObjects() {
+        return daemons.look("kv", "del", "--prefix", KEYS, "--yes")
+                .get("revision")
+                .getAsString();
+    }
+
+    private void repair(String... words) {
+        daemons.succeed(Stream.concat(Stream.of(words), Stream.of("--yes")).toArray(String[]::new));
+        awaitAgreement(String.join(" ", words));
+        eventually(() ->
+                kubectl("label --overwrite configmap c0 v=" + UUID.randomUUID()).finish());
+        awaitAgreement("the next write");
+    }
+
+    private void awaitAgreement(String after) {
+        Map<String, Long> stored = new HashMap<>();
+        for (JsonElement each : daemons.look("kv", "scan", KEYS).getAsJsonArray("items")) {
+            JsonObject item = each.getAsJsonObject();
+            stored.put(
+                    item.get("key").getAsString().substring(KEYS.length()),
+                    item.get("modRevision").getAsLong());
+        }
+        assertThat(stored).hasSize(OBJECTS);
+        eventually(() -> assertThat(informers)
+                .as("after %s", after)
+                .allMatch(informer -> informer.versions().equals(stored)));
     }
 
     private Running startEtcd(String data, String address) throws Exception {

@@ -22,6 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Also checks the monitoring dashboard.
  */
 class AlertRulesTest {
+    /** This alert takes hours, so it has a test instead of a recording. */
+    private static final String CLUSTER_CHANGED = "RaftdClusterChanged";
+
     @Test
     void promtoolAcceptsTheRules() throws IOException {
         Promtool.run("", "check", "rules", "--lint-fatal", AlertRules.FILE.toString());
@@ -36,7 +39,8 @@ class AlertRulesTest {
         assertThat(AlertRules.read().keySet())
                 .isNotEmpty()
                 .allMatch(alert -> arguments.toString().contains("/" + alert + "-")
-                        || HealthAlertsTest.expectedAlerts().contains(alert));
+                        || HealthAlertsTest.expectedAlerts().contains(alert)
+                        || alert.equals(CLUSTER_CHANGED));
         Promtool.run("", arguments.toArray(String[]::new));
     }
 
@@ -75,6 +79,32 @@ class AlertRulesTest {
                   - series: raftd_applied_index
                     values: 0+100x10 1000+0x3 1500
             """, directory.resolve("test.yaml"));
+    }
+
+    /** The old cluster runs for 20 minutes, and the new one starts two hours later. */
+    @Test
+    void newClusterIsReportedForAnHour(@TempDir Path directory) throws IOException {
+        String test = """
+            rule_files: [%s]
+            tests:
+              - interval: 1m
+                promql_expr_test:
+                  - expr: count_over_time(ALERTS[1d])
+                    eval_time: 139m
+                  - expr: sum(count_over_time(ALERTS{alertname="%s",alertstate="firing"}[1d]))
+                    eval_time: 220m
+                    exp_samples: [{value: 60}]
+                input_series:
+                  - series: raftd_cluster_info{job="raftd",cluster_id="old"}
+                    values: 1+0x20
+                  - series: raftd_cluster_info{job="raftd",cluster_id="new"}
+                    values: _x140 1+0x80
+            """.formatted(AlertRules.FILE, CLUSTER_CHANGED);
+        Promtool.run(
+                "",
+                "test",
+                "rules",
+                Files.writeString(directory.resolve("test.yaml"), test).toString());
     }
 
     /**

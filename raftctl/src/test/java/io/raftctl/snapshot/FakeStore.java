@@ -29,6 +29,9 @@ final class FakeStore {
     /** The values received, concatenated. */
     private final StringBuilder values = new StringBuilder();
 
+    /** The revisions to which the store was to move. */
+    final List<Long> advances = new CopyOnWriteArrayList<>();
+
     private long batches;
 
     FakeStore(FakeCluster cluster) {
@@ -52,6 +55,9 @@ final class FakeStore {
             return Answer.failed(ErrorCode.NOT_LEADER, "n1 leads");
         }
         Restore restore = request.getRestore();
+        if (restore.hasAdvance()) {
+            advances.add(restore.getAdvance().getRevision());
+        }
         asked.add(
                 switch (restore.getStepCase()) {
                     case BEGIN -> "begin " + restore.getBegin().getItems();

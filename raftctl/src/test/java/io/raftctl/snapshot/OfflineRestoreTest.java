@@ -156,9 +156,10 @@ class OfflineRestoreTest {
                 .contains("Revisions jump by 2000000000");
         assertThat(data).doesNotExist();
         String missing = dir.resolve("missing").toString();
-        Result online = new Cli().run("snapshot", "restore", missing, "--bump-revision=2000000000");
+        Result online = new Cli()
+                .run("snapshot", "restore", missing, "--bump-revision=2000000000", "--prefix=a");
         assertThat(online.exit()).isEqualTo(2);
-        assertThat(online.err()).contains("--bump-revision needs --data-dir");
+        assertThat(online.err()).contains("--bump-revision cannot be used with --prefix");
     }
 
     @Test

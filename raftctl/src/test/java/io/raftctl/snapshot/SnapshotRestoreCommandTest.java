@@ -74,7 +74,7 @@ class SnapshotRestoreCommandTest {
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo("Restored 3 keys from " + file + "\n");
         assertThat(result.err()).isEmpty();
-        assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "commit");
+        assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "advance", "commit");
         assertThat(store.keys).isSorted().hasSize(3);
     }
 
@@ -180,14 +180,19 @@ class SnapshotRestoreCommandTest {
         assertThat(restore("--yes").exit()).isZero();
         assertThat(store.asked)
                 .containsExactly(
-                        "begin 3", "batch 0 of 1", "batch 1 of 1", "batch 2 of 1", "commit");
+                        "begin 3",
+                        "batch 0 of 1",
+                        "batch 1 of 1",
+                        "batch 2 of 1",
+                        "advance",
+                        "commit");
         assertThat(store.keys).isSorted().hasSize(3);
     }
 
     @ParameterizedTest
     @EnumSource(
             value = StepCase.class,
-            names = {"BEGIN", "BATCH", "COMMIT"})
+            names = {"BEGIN", "BATCH", "ADVANCE", "COMMIT"})
     void retriesStepWithUnknownOutcome(StepCase step) {
         AtomicInteger tries = new AtomicInteger();
         at(step, (node, request, body) -> {
@@ -268,5 +273,30 @@ class SnapshotRestoreCommandTest {
             cluster.node(i).close();
         }
         assertThat(restore("--yes", "--timeout", "500ms").exit()).isEqualTo(3);
+    }
+
+    @Test
+    void revisionJumpsPastThatOfAnotherCluster() {
+        long saved = cluster.cli()
+                .run("snapshot", "inspect", file.toString(), "-o", "json")
+                .json()
+                .get("revision")
+                .getAsLong();
+        assertThat(restore("--dry-run").out()).contains("jumps to " + (saved + 1_000_000_000));
+        assertThat(restore("--yes").exit()).isZero();
+        assertThat(restore("--yes", "--bump-revision=2000000000").exit()).isZero();
+        assertThat(store.advances).containsExactly(saved + 1_000_000_000, saved + 2_000_000_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = ErrorCode.class,
+            names = {"REFUSED", "INVALID"})
+    void olderClusterIsRestoredWithAWarning(ErrorCode answer) {
+        at(StepCase.ADVANCE, (node, request, body) -> Answer.failed(answer, "too old"));
+        Result result = restore("--yes");
+        assertThat(result.exit()).isZero();
+        assertThat(result.err()).contains("lock tokens may repeat", "--data-dir");
+        assertThat(store.asked).endsWith("commit");
     }
 }

@@ -86,8 +86,7 @@ public final class Watches {
         }
         WatchedRange range = index.add(new WatchedRange(keys));
         range.watches++;
-        Watch watch =
-                new Watch(range, from == 0 ? reader.revision() + 1 : from, previous, feed, watcher);
+        Watch watch = new Watch(range, reader.watchStart(from), previous, feed, watcher);
         watch.refused = watch.next.revision() < reader.oldestRevision()
                 && watch.next.revision() <= reader.revision()
                 && !GapProof.isAllowed(watch, reader);

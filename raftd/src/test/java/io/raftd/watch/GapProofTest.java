@@ -257,4 +257,24 @@ class GapProofTest {
         store.installAfter(this::trim);
         assertThat(watch(from)).containsExactly(COMPACTED);
     }
+
+    @Test
+    void watchMayBeginAtAStepOfOneRevisionButNotBeforeItOrAtAJump() {
+        long step = put() + 1;
+        store.apply(new MvccCommand.Advance(step));
+        List<Long> seen = open(KeyRange.prefix(bytes("k")), step, false);
+        long next = put();
+        assertThat(settled(seen)).containsExactly(next);
+        assertThat(watch(step)).containsExactly(next);
+        assertThat(watch(step - 1)).containsExactly(COMPACTED);
+        store.apply(new MvccCommand.Advance(next + 2));
+        assertThat(watch(next + 2)).containsExactly(COMPACTED);
+    }
+
+    @Test
+    void jumpEndsAWatchThatWaitsForARevisionOfALostCluster() {
+        List<Long> seen = settled(open(KEY, put() + 200, false));
+        store.apply(new MvccCommand.Advance(1_000_000_200));
+        assertThat(settled(seen)).containsExactly(COMPACTED);
+    }
 }

@@ -128,6 +128,10 @@ public record CommandRunner(KeySpace keys, Restores restores)
     public Task<CommandResult> advance(MvccCommand.Advance advance) {
         return quota -> {
             boolean reached = keys.revision() >= advance.revision();
+            // A longer jump stands for the changes of another store, which a watch would miss.
+            if (advance.revision() == keys.revision() + 1) {
+                keys.history().noteEmpty(advance.revision());
+            }
             if (!reached) {
                 keys.skipTo(advance.revision());
             }

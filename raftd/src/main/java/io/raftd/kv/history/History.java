@@ -92,6 +92,9 @@ public final class History {
 
     private long oldestResumable;
 
+    /** A revision that is known to have no changes, or -1. Snapshots do not record it. */
+    private long emptyRevision = -1;
+
     /** Creates the history of a store that does not keep one yet. */
     public History(HistorySpace space) {
         this(new ChangeLog(space), new Tombstones());
@@ -212,6 +215,16 @@ public final class History {
     /** Raises {@link #oldestResumable}. */
     public void forbidResumingBefore(long revision) {
         oldestResumable = Math.max(oldestResumable, revision);
+    }
+
+    /** Notes that no key changed in a revision, although the history begins after it. */
+    public void noteEmpty(long revision) {
+        emptyRevision = revision;
+    }
+
+    /** Returns the given revision, or the next one if it is known to have no changes. */
+    public long skipEmpty(long revision) {
+        return revision == emptyRevision ? revision + 1 : revision;
     }
 
     public Tombstones tombstones() {

@@ -50,6 +50,11 @@ public final class StoreReader implements StateMachine.Answer {
         return Math.max(keys.oldestReadable(), Math.min(keys.oldestRevision(), revision()));
     }
 
+    /** Returns where a watch from a revision begins, which is later if that has no changes. */
+    public long watchStart(long from) {
+        return from == 0 ? revision() + 1 : keys.history().skipEmpty(from);
+    }
+
     /** Returns the revision from which this node has every change. See {@link #retainFrom}. */
     public long oldestRetained() {
         return keys.oldestReadable();
