@@ -2,10 +2,8 @@ package io.raftd.assembly;
 
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreHeap;
-import io.raftd.kv.history.ChangeFormat;
 import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.history.HistorySpace;
-import io.raftd.kv.history.LenderSieve;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.DataDirectory;
@@ -109,8 +107,6 @@ public record StoredData(
                 .warning(keep.warnings)
                 .flushingOn(keep.flush);
         HistorySpace space = new HistorySpace(history, keep.bufferBytes, keep.warnings);
-        history.sender().cutWith(ChangeFormat::length);
-        history.receiver().siftWith(LenderSieve.of(space));
         KeyValueStore empty = new KeyValueStore(space, options.heap).keeping(keep.policy);
         Opened opened = opener.apply(history, empty);
         return new StoredData(files, opened, opened.restore(empty), "");

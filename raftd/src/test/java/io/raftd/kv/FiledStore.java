@@ -6,9 +6,7 @@ import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.history.ChangeCursor;
-import io.raftd.kv.history.ChangeFormat;
 import io.raftd.kv.history.HistorySpace;
-import io.raftd.kv.history.LenderSieve;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyView;
@@ -49,8 +47,6 @@ final class FiledStore {
         this.disk = disk;
         directory = new HistoryDirectory(disk, FILE);
         HistorySpace space = new HistorySpace(directory, BUFFER, warnings::add);
-        directory.sender().cutWith(ChangeFormat::length);
-        directory.receiver().siftWith(LenderSieve.of(space));
         store = attached(new KeyValueStore(space, heap));
     }
 

@@ -175,7 +175,7 @@ abstract class HistoryModel {
     long send(FiledStore follower, long index, int chunks) throws IOException {
         long back = 0;
         for (int i = 0; i < chunks; i++) {
-            byte[] part = node.directory.sender().send(index, back, 5000);
+            byte[] part = node.directory.send(index, back, 5000);
             if (part.length == 0) {
                 break;
             }

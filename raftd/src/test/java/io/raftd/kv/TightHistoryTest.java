@@ -3,13 +3,15 @@ package io.raftd.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.Item;
+import io.raftd.kv.history.History;
 import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that borrowing costs no revision on a disk that lacks the room for all lenders. */
+/** Tests the history on a disk that lacks the room for all lenders. */
 class TightHistoryTest {
     private enum Load {
         OVERWRITES,
@@ -33,8 +35,8 @@ class TightHistoryTest {
         final byte[] snapshot;
         final long index;
 
-        Run(int featureLevel, Load load) throws IOException {
-            level = featureLevel;
+        Run(Load load) throws IOException {
+            level = History.BORROWING_LEVEL;
             start(true);
             for (int i = 0; i < 500; i++) {
                 switch (load) {
@@ -68,8 +70,28 @@ class TightHistoryTest {
             return this;
         }
 
+        /**
+         * Goes on with the files that release 1.2.0 left after the overwrites and
+         * {@code shrunkTo(200_000)}.
+         */
+        static Run withExcerpt() throws IOException {
+            Run run = new Run(Load.OVERWRITES);
+            CrashableFiles disk = new CrashableFiles();
+            try (ZipInputStream zip = new ZipInputStream(
+                    Run.class.getResourceAsStream("/history-with-excerpt.zip"))) {
+                for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+                    if (!file.isDirectory()) {
+                        disk.put(file.getName(), zip.readAllBytes());
+                    }
+                }
+            }
+            disk.space().limit(200_000);
+            run.node = run.restart(disk, run.snapshot);
+            return run;
+        }
+
         Run restarted() throws IOException {
-            node = restart(node.disk.powerLost(), snapshot);
+            node = restart(node.disk.killed(), snapshot);
             return this;
         }
 
@@ -88,12 +110,12 @@ class TightHistoryTest {
         }
 
         void sendTo(FiledStore follower, LongConsumer meanwhile) throws IOException {
-            byte[] part = node.directory.sender().send(index, 0, 5000);
+            byte[] part = node.directory.send(index, 0, 5000);
             for (long back = 0;
                     part.length > 0 && follower.directory.receiver().receive(index, back, part); ) {
                 back += part.length;
                 meanwhile.accept(back);
-                part = node.directory.sender().send(index, back, 5000);
+                part = node.directory.send(index, back, 5000);
             }
         }
 
@@ -135,69 +157,31 @@ class TightHistoryTest {
 
     @ParameterizedTest
     @MethodSource("disks")
-    void diskThatShrinksKeepsItsWholeAllowanceAndPassesItOn(Load load, int room)
-            throws IOException {
-        Run run = new Run(5, load).shrunkTo(room);
-        long oldest = run.oldest();
-
-        assertThat(oldest).isGreaterThan(2);
-        assertThat(run.reach())
-                .isGreaterThanOrEqualTo(run.node.store.keys().history().limit());
+    void diskThatShrinksDropsBorrowersWithTheirLenders(Load load, int room) throws IOException {
+        Run run = new Run(load).shrunkTo(room);
+        assertThat(run.oldest()).isGreaterThan(2);
         assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
-        assertThat(run.restarted().shrunkTo(room).oldest()).isLessThanOrEqualTo(oldest);
+        assertThat(run.excerpts()).isEmpty();
+        long oldest = run.restarted().oldest();
         assertThat(run.sentTo(100_000_000).oldest()).isLessThanOrEqualTo(oldest);
-        assertThat(run.shrunkTo(room).restarted().reach())
-                .isGreaterThanOrEqualTo(FiledStore.BUFFER);
-    }
-
-    @ParameterizedTest
-    @MethodSource("disks")
-    void smallReceiverGetsItsWholeAllowance(Load load, int room) throws IOException {
-        Run run = new Run(5, load).sentTo(room);
-        run.node.disk.space().limit(room);
-        long allowance = run.node.directory.share().allowance();
-
-        assertThat(run.reach()).isGreaterThanOrEqualTo(allowance);
-        assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
-        assertThat(run.sentTo(room).reach()).isGreaterThanOrEqualTo(allowance);
-    }
-
-    @Test
-    void excerptThatHasNoRoomBesideTheOldHistoryIsSavedAfterIt() throws IOException {
-        Run run = new Run(5, Load.OVERWRITES);
-        FiledStore follower = new Run(5, Load.OVERWRITES).shrunkTo(500_000).node;
-        follower.disk.space().limit(follower.disk.used() + 3 * FiledStore.FILE + 1000);
-
-        run.sendTo(follower);
-        follower.disk.space().limit(follower.disk.used() - 2 * FiledStore.FILE);
-        follower.directory.receiver().markReceived(run.index);
-        run.node = follower.load(run.snapshot);
-
-        assertThat(run.restarted().reach()).isGreaterThan(FiledStore.FILE);
     }
 
     @ParameterizedTest
     @EnumSource(Load.class)
-    void crashWhileTheDiskFillsCostsNoChange(Load load) throws IOException {
-        Run run = new Run(5, load);
-        CrashableFiles disk = run.node.disk;
-        List<CrashableFiles> crashes = new ArrayList<>();
-        disk.faults()
-                .watch((operation, file) ->
-                        crashes.addAll(List.of(disk.killed(), disk.powerLost())));
-        int withExcerpt = 0;
-        for (long room = 2_000_000; room > 200_000; room -= room / 100) {
-            run.shrunkTo(room);
-            for (CrashableFiles crashed : crashes) {
-                List<String> files = crashed.list("history");
-                assertThat(run.verify(run.restart(crashed, run.snapshot)))
-                        .as("%s with %d bytes: %s", load, room, files)
-                        .isLessThanOrEqualTo(run.oldest());
-                withExcerpt += run.excerpts().size();
-            }
-            crashes.clear();
-        }
-        assertThat(withExcerpt).isPositive();
+    void diskWithRoomForTheLendersKeepsItsWholeAllowance(Load load) throws IOException {
+        Run run = new Run(load).shrunkTo(2_000_000);
+        long allowance = run.node.store.keys().history().limit();
+        assertThat(run.restarted().reach()).isGreaterThanOrEqualTo(allowance);
+        assertThat(run.sentTo(2_000_000).reach()).isGreaterThanOrEqualTo(allowance);
+    }
+
+    @ParameterizedTest
+    @MethodSource("disks")
+    void smallReceiverTakesWhatFitsAndGoesOn(Load load, int room) throws IOException {
+        Run run = new Run(load).sentTo(room);
+        assertThat(run.node.disk.used()).isLessThan(room * 7L / 8 + FiledStore.FILE);
+        run.put("k0", 10);
+        assertThat(run.oldest()).isLessThanOrEqualTo(run.revision);
     }
 
     static Stream<Arguments> transfers() {
@@ -207,51 +191,53 @@ class TightHistoryTest {
                         .map(sent -> Arguments.of(room, sent)));
     }
 
-    /** After 70,000 bytes comes a lender that is longer than a part. */
     @ParameterizedTest
     @MethodSource("transfers")
-    void leaderThatThinsDuringATransferPassesOnWhatItKeeps(int room, int after) throws IOException {
-        Run run = new Run(5, Load.MIXED);
+    void leaderWhoseDiskFillsDuringATransferPassesOnWhatItKeeps(int room, int after)
+            throws IOException {
+        Run run = new Run(Load.FEW_BORROWERS);
         FiledStore follower = new FiledStore(new CrashableFiles());
         follower.disk.space().limit(room);
         follower.directory.write(0, ByteBuffer.allocate(250_000));
         run.sendTo(follower, sent -> run.shrunkTo(sent > after ? 100_000 : 100_000_000));
-        long oldest = run.oldest();
+        long oldest = run.shrunkTo(100_000).restarted().oldest();
         follower.directory.receiver().markReceived(run.index);
         run.node = run.restart(follower.disk.powerLost(), run.snapshot);
-        assertThat(run.oldest()).isLessThanOrEqualTo(oldest);
+        assertThat(run.oldest()).isLessThanOrEqualTo(oldest).isLessThan(run.revision);
     }
 
+    /** Release 1.2.0 offered the revisions from 482 on, which all borrow from the excerpt. */
     @Test
-    void startOnAFullDiskWritesNothing() throws IOException {
-        Run run = new Run(5, Load.OVERWRITES).shrunkTo(100_000).restarted();
-        long oldest = run.oldest();
-
-        assertThat(run.shrunkTo(0).node.warnings).isEmpty();
-        assertThat(run.restarted().oldest()).isEqualTo(oldest);
+    void excerptOfAnEarlierReleaseGivesItsWholeHistory() throws IOException {
+        Run run = Run.withExcerpt();
+        assertThat(run.oldest()).isEqualTo(482);
+        assertThat(run.shrunkTo(200_000).shrunkTo(0).node.warnings).isEmpty();
+        assertThat(run.restarted().oldest()).isEqualTo(482);
+        assertThat(run.sentTo(100_000_000).oldest()).isEqualTo(482);
     }
 
     @Test
     void excerptGoesWithItsBorrowers() throws IOException {
-        Run run = new Run(5, Load.OVERWRITES).shrunkTo(200_000);
+        Run run = Run.withExcerpt().shrunkTo(200_000);
         assertThat(run.excerpts()).hasSize(1);
 
         for (int i = 0; i < 40; i++) {
             run.put("k" + i % 5, 1400);
             run.node.finishJobs();
-            assertThat(run.reach()).isGreaterThanOrEqualTo(FiledStore.BUFFER);
+            assertThat(run.oldest()).isLessThan(run.revision);
         }
-
+        assertThat(run.reach()).isGreaterThanOrEqualTo(FiledStore.BUFFER);
         assertThat(run.excerpts()).isEmpty();
         assertThat(run.node.warnings).isEmpty();
     }
 
-    /** The jobs lag behind the writes, so changes arrive while an excerpt is made. */
+    /** The jobs lag behind the writes, so changes arrive while their lenders are dropped. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void writesGoOnWhileTheDiskShrinks(int seed) throws IOException {
-        Run run = new Run(5, Load.MIXED);
+        Run run = new Run(Load.MIXED);
         run.random.setSeed(seed);
+        long firstReplayed = run.revision + 1;
         for (int i = 0; i < 150; i++) {
             run.node.disk.space().limit(Math.max(150_000, run.node.disk.used() + 30_000));
             run.node.store.checkFiles();
@@ -262,9 +248,9 @@ class TightHistoryTest {
                 run.node.jobs.remove().run();
             }
             if (i % 10 == seed) {
-                assertThat(run.reach()).isGreaterThanOrEqualTo(FiledStore.BUFFER);
+                assertThat(run.oldest()).isLessThanOrEqualTo(run.revision);
                 FiledStore killed = run.restart(run.node.disk.killed(), run.snapshot);
-                assertThat(run.verify(killed)).isLessThanOrEqualTo(run.oldest());
+                assertThat(run.verify(killed)).isLessThanOrEqualTo(firstReplayed);
             }
         }
     }
@@ -272,7 +258,7 @@ class TightHistoryTest {
     @ParameterizedTest
     @EnumSource(HistoryModel.Damage.class)
     void damagedExcerptCostsOnlyItsBorrowers(HistoryModel.Damage damage) throws IOException {
-        Run run = new Run(5, Load.OVERWRITES).shrunkTo(200_000).restarted();
+        Run run = Run.withExcerpt();
         long borrowers = run.revision;
         run.put("new", 10);
 
@@ -282,11 +268,5 @@ class TightHistoryTest {
                 .isBetween(borrowers - 10, borrowers + 1);
         assertThat(run.verify(run.node)).isEqualTo(borrowers + 1);
         assertThat(run.node.warnings).singleElement().asString().contains("no key is affected");
-    }
-
-    @Test
-    void levelFourWritesNoExcerpt() throws IOException {
-        assertThat(new Run(4, Load.OVERWRITES).shrunkTo(100_000).excerpts()).isEmpty();
-        assertThat(new Run(4, Load.OVERWRITES).sentTo(100_000).excerpts()).isEmpty();
     }
 }

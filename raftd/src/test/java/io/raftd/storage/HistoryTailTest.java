@@ -26,8 +26,8 @@ class HistoryTailTest {
         assertThat(history.tailBytes(1)).isEqualTo(PART);
         assertThat(history.tailBytes(2)).isEqualTo(TAIL_BYTES);
         assertThat(history.tailBytes(3)).isZero();
-        assertThat(history.sender().send(2, TAIL_BYTES - 7, PART)).hasSize(7);
-        assertThat(history.sender().send(2, TAIL_BYTES, PART)).isEmpty();
+        assertThat(history.send(2, TAIL_BYTES - 7, PART)).hasSize(7);
+        assertThat(history.send(2, TAIL_BYTES, PART)).isEmpty();
     }
 
     @Test

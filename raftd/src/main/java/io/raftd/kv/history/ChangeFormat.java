@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The old cell comes first. The distance leads back to the key's previous change, or is 0, so the
  * bytes are valid at any position.
  */
-public enum ChangeFormat {
+enum ChangeFormat {
     /** The only format below feature level {@value History#BORROWING_LEVEL}. */
     FIXED(0),
 
@@ -35,13 +35,10 @@ public enum ChangeFormat {
     /** Like {@link #COMPACT}, without the bytes of the old value. The previous change has them. */
     BORROWING(2);
 
-    /** The most by which a change that borrows may lie behind the previous one. */
+    /** The most by which a change that borrows may lie after the previous one. */
     static final long MAX_BORROWING_DISTANCE = DiskPlan.MAX_LENDER_BYTES;
 
     static final int MAX_BYTES = 256 + 2 * CommandCodec.MAX_ITEM_BYTES;
-
-    /** The most by which huge numbers make a change with one cell longer than in {@link #FIXED}. */
-    static final int MAX_COMPACT_EXCESS = 24;
 
     private static final ChangeFormat[] BY_CODE = {FIXED, COMPACT, BORROWING};
     private static final int LENGTH_BITS = 28;
@@ -58,7 +55,7 @@ public enum ChangeFormat {
     }
 
     /** Returns the length of a change with this frame, or -1 if none can have it. */
-    public static int length(int frame) {
+    static int length(int frame) {
         int length = frame & (1 << LENGTH_BITS) - 1;
         return frame >>> LENGTH_BITS < BY_CODE.length && length >= MIN_BYTES && length <= MAX_BYTES
                 ? length

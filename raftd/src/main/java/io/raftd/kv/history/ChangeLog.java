@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
-import io.raftd.node.port.Excerpt;
-import io.raftd.node.port.HistoryFiles;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,26 +37,20 @@ final class ChangeLog {
      */
     private long intactFrom;
 
-    /** The most that the lenders before the first chunk take on the disk. */
-    private long lenderBytes;
-
     ChangeLog(HistorySpace space) {
-        this(space, new LenderCheck.Result(List.of(), 0, -1), HistoryFiles.Extent.NONE);
+        this(space, new LenderCheck.Result(List.of(), 0, -1), 0);
     }
 
     /** Continues the given chunks, which are in the files. */
-    ChangeLog(HistorySpace space, LenderCheck.Result written, HistoryFiles.Extent stored) {
+    ChangeLog(HistorySpace space, LenderCheck.Result written, long end) {
         this.space = space;
-        end = stored.end();
+        this.end = end;
         chunks = new ArrayList<>(written.chunks());
         writer = new ChunkWriter(space, end, this::evict);
         reads = new ReadQueue(space.files()::open, this::inHeap, this::failed);
         cache = new ChunkCache(reads, space.bufferBytes());
         intactFrom = written.needs();
         missingThrough = written.lostThrough();
-        lenderBytes = intactFrom == start()
-                ? 0
-                : start() - Math.max(intactFrom, stored.first()) + stored.excerptBytes();
     }
 
     List<Chunk> chunks() {
@@ -80,9 +72,7 @@ final class ChangeLog {
 
     /** Returns the heap that this log takes beyond its buffers. */
     long heapBytes() {
-        return (long) Chunk.BYTES * chunks.size()
-                + writer.excerptBytes()
-                + Math.max(0, recentBytes - space.bufferBytes());
+        return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
     }
 
     /** Returns whether the next change may borrow its old value from the change at a position. */
@@ -92,19 +82,14 @@ final class ChangeLog {
                 && !writer.isFailing();
     }
 
-    /** Returns the index of the first chunk within the allowance. Earlier ones only lend. */
-    int firstAllowed() {
-        return chunkAt(end - writer.allowance());
-    }
-
-    long intactFrom() {
-        return intactFrom;
-    }
-
-    /** Returns by how much the lenders make the files exceed their capacity, or 0. */
-    long excessBytes() {
-        boolean hasLenders = lenderBytes > 0 || firstAllowed() > 0;
-        return hasLenders ? Math.max(0, lenderBytes + end - start() - writer.capacity()) : 0;
+    /**
+     * Returns the index of the first chunk that the disk has room for. Chunks before the allowance
+     * stay as lenders, but only within the capacity.
+     */
+    int firstThatFits() {
+        int allowed = chunkAt(end - writer.allowance());
+        int withinCapacity = Math.min(allowed, chunkAt(end - writer.capacity()));
+        return Math.max(firstNeededBy(allowed), withinCapacity);
     }
 
     /** Returns the index of the first chunk that the chunks from {@code first} on need. */
@@ -243,21 +228,6 @@ final class ChangeLog {
         return deletions;
     }
 
-    /**
-     * Replaces the chunks before the end of an excerpt by that excerpt, which has their lenders.
-     * Returns how many deletions they had.
-     */
-    long replaceBy(Excerpt lenders) {
-        long deletions = forget(chunkAt(lenders.end()));
-        if (lenders.pieces() == 0) {
-            dropLenders();
-        } else {
-            lenderBytes = lenders.encoded().limit();
-            writer.replaceBy(lenders);
-        }
-        return deletions;
-    }
-
     private long forget(int count) {
         List<Chunk> dropped = chunks.subList(0, count);
         long deletions = 0;
@@ -271,7 +241,6 @@ final class ChangeLog {
 
     /** Deletes all that precedes the first chunk. */
     private void dropLenders() {
-        lenderBytes = 0;
         loseBefore(start());
         writer.deleteBefore(start());
         evict();

@@ -1,7 +1,6 @@
 package io.raftd.kv.history;
 
 import io.raftd.files.FileProblem;
-import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
 
 import java.io.IOException;
@@ -59,7 +58,7 @@ final class ChangeReader implements ChangeSource {
         if (frame == 0) {
             throw UnreadableChange.absent(position);
         }
-        if (frame == Excerpt.LEFT_OUT) {
+        if (frame == HistoryFiles.LEFT_OUT) {
             throw UnreadableChange.leftOut(position);
         }
         if (ChangeFormat.length(frame) < 0) {

@@ -3,7 +3,6 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.files.FileProblem;
-import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles.Share;
 import io.raftd.node.port.Worker;
 import java.io.IOException;
@@ -27,9 +26,6 @@ final class ChunkWriter {
 
     /** Nobody needs the bytes before this position. */
     private long obsolete;
-
-    /** An excerpt that is not durable yet. */
-    private @Nullable Excerpt excerpt;
 
     private long deleted;
     private Share share = Share.LARGEST;
@@ -59,10 +55,6 @@ final class ChunkWriter {
         return written;
     }
 
-    long excerptBytes() {
-        return excerpt == null ? 0 : excerpt.encoded().limit();
-    }
-
     long unwrittenBytes() {
         return unwrittenBytes;
     }
@@ -88,14 +80,7 @@ final class ChunkWriter {
 
     void deleteBefore(long position) {
         obsolete = position;
-        excerpt = null;
         skipTo(position);
-        proceed();
-    }
-
-    /** Deletes the bytes before the end of an excerpt, except for those in it. */
-    void replaceBy(Excerpt lenders) {
-        excerpt = lenders;
         proceed();
     }
 
@@ -107,7 +92,7 @@ final class ChunkWriter {
     }
 
     private void proceed() {
-        if (!failing && (deleted < obsolete || excerpt != null || !unwritten.isEmpty())) {
+        if (!failing && (deleted < obsolete || !unwritten.isEmpty())) {
             check();
         }
     }
@@ -121,14 +106,12 @@ final class ChunkWriter {
         List<List<RecordedChange>> batch =
                 unwritten.stream().map(chunk -> requireNonNull(chunk.changes)).toList();
         long start = obsolete;
-        Excerpt lenders = excerpt;
         long end = unwritten.isEmpty() ? written : unwritten.getLast().end;
         worker.run(
-                () -> store(start, lenders, batch),
+                () -> store(start, batch),
                 outcome -> {
                     if (outcome.failure == null) {
                         deleted = start;
-                        excerpt = excerpt == lenders ? null : excerpt;
                         skipTo(end);
                     }
                     share = outcome.share.atLeast(space.bufferBytes());
@@ -153,20 +136,12 @@ final class ChunkWriter {
         }
     }
 
-    private Outcome store(long start, @Nullable Excerpt lenders, List<List<RecordedChange>> batch)
-            throws IOException {
+    private Outcome store(long start, List<List<RecordedChange>> batch) throws IOException {
         IOException failure = null;
         try {
             space.files().deleteBefore(start);
-            try {
-                if (lenders != null) {
-                    space.files().replaceBy(lenders);
-                }
-            } finally {
-                // A snapshot may mark these changes, which would otherwise cost all before them.
-                for (List<RecordedChange> changes : batch) {
-                    store(changes);
-                }
+            for (List<RecordedChange> changes : batch) {
+                store(changes);
             }
         } catch (IOException e) {
             failure = e;

@@ -1,6 +1,5 @@
 package io.raftd.kv.history;
 
-import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
 
 import java.io.InputStream;
@@ -45,15 +44,6 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
         writes.headMap(Objects.requireNonNullElse(writes.floorKey(position), 0L))
                 .clear();
     }
-
-    /** Deletes the writes that begin after a position. */
-    void deleteAfter(long position) {
-        writes.tailMap(position, false).clear();
-    }
-
-    /** Keeps all bytes, for which its capacity suffices. */
-    @Override
-    public void replaceBy(Excerpt excerpt) {}
 
     /** Does nothing, because the heap does not outlive its store. */
     @Override

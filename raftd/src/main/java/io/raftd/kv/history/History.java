@@ -4,7 +4,6 @@ import io.raftd.capacity.work.Quota;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.StateHash;
-import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.Worker;
 import java.io.IOException;
 import java.util.TreeMap;
@@ -41,7 +40,6 @@ public final class History {
 
     final ChangeLog log;
     private final Tombstones tombstones;
-    private final Thinning thinning;
 
     /** The revisions from which open views need the changes, and how many views do. */
     private final TreeMap<Long, Integer> held = new TreeMap<>();
@@ -103,7 +101,6 @@ public final class History {
     History(ChangeLog log, Tombstones tombstones) {
         this.log = log;
         this.tombstones = tombstones;
-        thinning = new Thinning(log, this::replaceBy);
     }
 
     /** Moves the work on the files off the calling thread. */
@@ -337,7 +334,6 @@ public final class History {
         return before != null
                         && before.value().length() > 0
                         && before.position() >= borrowsFrom
-                        && !thinning.isRunning()
                         && log.lends(before.position())
                 ? ChangeFormat.BORROWING
                 : ChangeFormat.COMPACT;
@@ -490,7 +486,7 @@ public final class History {
      */
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
-        int allowed = log.firstNeededBy(log.firstAllowed());
+        int allowed = log.firstThatFits();
         int excess = (int) Math.min(
                 Math.max(undescribed, allowed),
                 log.chunkOf(ledger == null ? copiedFrom : Math.min(oldest, copiedFrom)));
@@ -502,17 +498,6 @@ public final class History {
             noteEviction(excess);
             drop(excess);
         }
-        if (ledger == null && copiedFrom == Long.MAX_VALUE) {
-            thinning.startIfDue();
-        }
-    }
-
-    private void replaceBy(Excerpt lenders) {
-        if (lenders.end() > log.start()) {
-            noteEviction(log.chunkAt(lenders.end()));
-        }
-        long deletions = log.replaceBy(lenders);
-        tombstones.forgetThrough(log.missingThrough(), deletions);
     }
 
     private void noteEviction(int chunks) {

@@ -91,7 +91,7 @@ public final class HistoryLoader {
         long from = Math.max(found.from(), checked.lostThrough() + 1);
         damage.forEach(cause -> space.warnings().accept(History.shortened(cause, from)));
         found.tombstones().forgetThrough(from > first ? from - 1 : oldest - 1, 0);
-        ChangeLog log = new ChangeLog(space, checked, stored);
+        ChangeLog log = new ChangeLog(space, checked, stored.end());
         log.writer.deleteBefore(checked.needs());
         History history = new History(log, found.tombstones());
         history.resume(oldest, first, from, revision);

@@ -74,7 +74,7 @@ public record RecordedChange(
             return this;
         }
         try {
-            return with(format, length, borrow(source.at(previous), before));
+            return with(length, borrow(source.at(previous), before));
         } catch (UnreadableChange e) {
             throw e.neededBy(revision);
         }
@@ -91,21 +91,15 @@ public record RecordedChange(
         return old;
     }
 
-    /** Returns no more of this change than a borrower needs. */
-    RecordedChange withoutBefore() {
-        ChangeFormat whole = format == ChangeFormat.BORROWING ? ChangeFormat.COMPACT : format;
-        return with(whole, 0, null).measured();
-    }
-
     /** Returns this new change with the length that its format gives it. */
     RecordedChange measured() {
-        return with(format, format.length(this), before);
+        return with(format.length(this), before);
     }
 
-    private RecordedChange with(ChangeFormat newFormat, int newLength, @Nullable Cell wholeBefore) {
+    private RecordedChange with(int newLength, @Nullable Cell wholeBefore) {
         return new RecordedChange(
                 position,
-                newFormat,
+                format,
                 newLength,
                 revision,
                 index,

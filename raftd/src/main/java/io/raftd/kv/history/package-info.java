@@ -8,7 +8,6 @@
  *     +- ChangeLog     the changes, in Chunks; the newest ones are in the heap
  *          +- ChunkWriter       writes them to the files
  *          +- ChunkCache        reads them back
- *          +- Thinning          keeps only the lenders of old chunks, if the disk is full
  *
  *   ChangeCursor   walks the changes in order
  *   OldValues      finds what keys were at a revision, with a ChainSearch

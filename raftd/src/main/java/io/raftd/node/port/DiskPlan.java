@@ -118,13 +118,9 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
         return Math.max(0, besideSnapshots() - spareBytes() - used.log);
     }
 
-    /**
-     * Returns what the lenders leave free: half of the reserve, and at least the room for the
-     * {@link Excerpt} that would replace them.
-     */
+    /** Returns what the lenders must leave free. */
     public long spareBytes() {
-        return Math.max(
-                reserve() / 2, Math.min(historyLimit(), MAX_LENDER_BYTES + HISTORY_FILE_BYTES));
+        return reserve() / 2;
     }
 
     /** Returns what is left for the archive, whatever the settings ask for. */

@@ -17,17 +17,14 @@ public interface HistoryFiles {
     /** An index that has no snapshot, and so no mark. */
     long NO_SNAPSHOT = 0;
 
+    /** What any four bytes read as that release 1.2.0 has left out for want of room. */
+    int LEFT_OUT = 0xeeeeeeee;
+
     /** Writes bytes at a position, without an fsync. */
     void write(long position, ByteBuffer bytes) throws IOException;
 
     /** Frees the room of the bytes before a position, or of most of them. */
     void deleteBefore(long position) throws IOException;
-
-    /**
-     * Puts an excerpt in place of the bytes before its end. If that fails, the excerpt can be read
-     * all the same, but is not durable.
-     */
-    void replaceBy(Excerpt excerpt) throws IOException;
 
     /** Makes the bytes before {@code end} durable, as the history of the snapshot at an index. */
     void mark(long index, long end) throws IOException;
@@ -53,10 +50,9 @@ public interface HistoryFiles {
      * A history ends at {@code end}, and starts somewhere from {@code first} to {@code certain}.
      *
      * @param complete whether no file in between is missing or too short
-     * @param excerptBytes the size of the excerpt that precedes {@code first}, or 0
      */
-    record Extent(long first, long certain, long end, boolean complete, long excerptBytes) {
-        public static final Extent NONE = new Extent(0, 0, 0, true, 0);
+    record Extent(long first, long certain, long end, boolean complete) {
+        public static final Extent NONE = new Extent(0, 0, 0, true);
     }
 
     Share share() throws IOException;

@@ -66,8 +66,8 @@ public interface SnapshotStore {
 
     /**
      * Reads the tail of the history that belongs to a snapshot, newest first: up to
-     * {@code maxBytes} that end {@code back} bytes before its end, or one change if it is longer.
-     * The result is empty where the tail starts.
+     * {@code maxBytes} that end {@code back} bytes before its end. The result is empty where the
+     * tail starts.
      */
     byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException;
 

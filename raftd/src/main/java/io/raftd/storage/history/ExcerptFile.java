@@ -1,27 +1,34 @@
 package io.raftd.storage.history;
 
-import io.raftd.node.port.Excerpt;
+import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
-import io.raftd.storage.file.DiskRoom;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The file of an {@link Excerpt}, which is named after its end.
+ * Reads an excerpt, which only release 1.2.0 wrote. When its disk was full, it kept just the
+ * borrowed values of the history before the position {@code end}, in a file of this format:
  *
- * @param unsaved the excerpt while the disk has no room for it
+ * <pre>
+ *   excerpt = count(4) entry... bytes
+ *   entry   = position(8) offset(4) length(4)      by falling position
+ * </pre>
+ *
+ * The file has no checksum, because each change has one.
  */
-record ExcerptFile(long end, @Nullable Excerpt unsaved) {
-    static final ExcerptFile NONE = new ExcerptFile(0, null);
+record ExcerptFile(long end) {
+    static final ExcerptFile NONE = new ExcerptFile(0);
 
-    private static final String TEMPORARY = ".tmp";
+    private static final int ENTRY_BYTES = 16;
     private static final Pattern NAME = Pattern.compile("(\\d{1,18})\\.excerpt(\\.tmp)?");
+
+    private record Piece(long position, int offset, int length) {}
 
     private String name() {
         return DirectoryLayout.HISTORY + "/" + end + ".excerpt";
@@ -36,7 +43,7 @@ record ExcerptFile(long end, @Nullable Excerpt unsaved) {
                 .mapToLong(name -> Long.parseLong(name.group(1)))
                 .filter(position -> position >= from && position <= to)
                 .reduce(0, Math::max);
-        return new ExcerptFile(end, null);
+        return new ExcerptFile(end);
     }
 
     static void delete(DataFiles files, LongPredicate byEnd) throws IOException {
@@ -54,46 +61,63 @@ record ExcerptFile(long end, @Nullable Excerpt unsaved) {
                 .toList();
     }
 
-    /** Makes an excerpt durable, or leaves nothing of it. */
-    static void save(DataFiles files, DiskRoom room, Excerpt excerpt) throws IOException {
-        String file = new ExcerptFile(excerpt.end(), null).name();
-        String temporary = file + TEMPORARY;
-        ByteBuffer bytes = excerpt.encoded();
-        files.createDirectory(DirectoryLayout.HISTORY);
-        files.create(temporary);
-        try {
-            for (int at = 0; at < bytes.limit(); at += HistoryDirectory.STEP) {
-                int length = Math.min(HistoryDirectory.STEP, bytes.limit() - at);
-                room.append(files, temporary, at, bytes.slice(at, length));
-            }
-            files.fsync(temporary);
-        } catch (IOException e) {
-            files.delete(temporary);
-            throw e;
-        }
-        files.rename(temporary, file);
-        files.fsyncDirectory(DirectoryLayout.HISTORY);
-    }
-
     /** Fills a buffer up to the excerpt's end, and returns the number of bytes. */
     int read(DataFiles files, long position, ByteBuffer into) throws IOException {
         int length = (int) Math.min(into.remaining(), end - position);
-        Excerpt.read(source(files), position, into.slice(into.position(), length));
+        fill(files, position, into.slice(into.position(), length));
         return length;
     }
 
-    long bytes(DataFiles files) throws IOException {
-        return end == 0 || unsaved != null ? 0 : files.size(name());
-    }
-
+    /** Returns the position of the first piece, of which there must be one. */
     long start(DataFiles files) throws IOException {
-        return Excerpt.start(source(files));
+        return piece(files, count(files) - 1).position;
     }
 
-    private Excerpt.Source source(DataFiles files) {
-        String file = name();
-        return unsaved != null
-                ? unsaved.source()
-                : (offset, into) -> files.read(file, offset, into);
+    /** Fills the whole of a buffer with the history from a position on. */
+    private void fill(DataFiles files, long position, ByteBuffer into) throws IOException {
+        int beyond = 0;
+        for (int high = count(files); beyond < high; ) {
+            int middle = (beyond + high) >>> 1;
+            Piece piece = piece(files, middle);
+            if (piece.position + piece.length > position) {
+                beyond = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        for (int i = 0; i < into.limit(); i++) {
+            into.put(i, (byte) HistoryFiles.LEFT_OUT);
+        }
+        while (--beyond >= 0) {
+            Piece piece = piece(files, beyond);
+            long from = Math.max(position, piece.position);
+            long to = Math.min(position + into.limit(), piece.position + piece.length);
+            if (from >= to) {
+                return;
+            }
+            files.read(
+                    name(),
+                    piece.offset + from - piece.position,
+                    into.slice((int) (from - position), (int) (to - from)));
+        }
+    }
+
+    private int count(DataFiles files) throws IOException {
+        return Math.max(1, bytes(files, 0, Integer.BYTES).getInt());
+    }
+
+    private Piece piece(DataFiles files, int number) throws IOException {
+        ByteBuffer entry = bytes(files, Integer.BYTES + (long) number * ENTRY_BYTES, ENTRY_BYTES);
+        Piece piece = new Piece(entry.getLong(), entry.getInt(), entry.getInt());
+        if (piece.position < 0 || piece.offset <= 0 || piece.length <= 0) {
+            throw new IOException("its excerpt is damaged");
+        }
+        return piece;
+    }
+
+    private ByteBuffer bytes(DataFiles files, long offset, int length) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        files.read(name(), offset, bytes);
+        return bytes.clear();
     }
 }

@@ -4,7 +4,6 @@ import static io.raftd.storage.history.HistoryReceiver.GAP;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.DiskPlan;
-import io.raftd.node.port.Excerpt;
 import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
@@ -28,7 +27,7 @@ import java.util.regex.Pattern;
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
- *   17012345.excerpt                on a full disk, what is left of the bytes before 17012345
+ *   17012345.excerpt                what release 1.2.0 has left of the bytes before 17012345
  *   70030-20971877.mark             the history of the snapshot at 70030 ends at 20971877;
  *                                   the file is empty, or holds the index of that history
  * </pre>
@@ -47,11 +46,10 @@ public final class HistoryDirectory implements HistoryFiles {
     private static final Pattern MARK = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.mark");
 
     /** The JDK copies each write and read through a direct buffer of its size, and keeps that. */
-    static final int STEP = 256 << 10;
+    private static final int STEP = 256 << 10;
 
     private final DataFiles directory;
     final int fileBytes;
-    private final HistorySender sender = new HistorySender(this);
     private final HistoryReceiver receiver = new HistoryReceiver(this);
     private Consumer<String> warnings = problem -> {
         throw new IllegalStateException(problem);
@@ -109,20 +107,12 @@ public final class HistoryDirectory implements HistoryFiles {
         });
     }
 
-    public HistorySender sender() {
-        return sender;
-    }
-
     public HistoryReceiver receiver() {
         return receiver;
     }
 
     void warn(String problem) {
         warnings.accept(problem);
-    }
-
-    long excerptEnd() {
-        return excerpt.end();
     }
 
     long written() {
@@ -166,7 +156,7 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /** Returns where the history of a snapshot ends, or 0 if it has none. */
-    long endOf(long index) throws IOException {
+    private long endOf(long index) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             return endOf(files, index);
         }
@@ -223,33 +213,6 @@ public final class HistoryDirectory implements HistoryFiles {
             excerpt = ExcerptFile.NONE;
             deleteExcerpts(end -> end <= position);
         }
-    }
-
-    @Override
-    public void replaceBy(Excerpt lenders) throws IOException {
-        if (excerpt.equals(new ExcerptFile(lenders.end(), null))) {
-            // The new one was copied from it.
-            return;
-        }
-        excerpt = new ExcerptFile(lenders.end(), lenders);
-        save(lenders, 0);
-        excerpt = new ExcerptFile(lenders.end(), null);
-    }
-
-    /**
-     * Saves an excerpt in place of the files from a position on. The {@link DiskPlan} leaves room
-     * for both. If another program has taken that, the files must go first.
-     */
-    void save(Excerpt lenders, long from) throws IOException {
-        try (DataFiles files = directory.forAnotherThread()) {
-            try {
-                ExcerptFile.save(files, room, lenders);
-            } catch (DataFiles.NoSpaceException full) {
-                deleteBetween(from, lenders.end());
-                ExcerptFile.save(files, room, lenders);
-            }
-        }
-        deleteBetween(from, lenders.end());
     }
 
     void deleteBetween(long from, long to) throws IOException {
@@ -359,7 +322,7 @@ public final class HistoryDirectory implements HistoryFiles {
             excerpt = ExcerptFile.last(files, end - GAP, end);
             deleteExcerpts(other -> other != excerpt.end());
             deleteBetween(0, excerpt.end());
-            receiver.rewoundTo(end);
+            receiver.forget();
             written = end;
             durable = end;
             indexBytes = end == 0 ? 0 : files.size(new Mark(index, end).file());
@@ -373,8 +336,7 @@ public final class HistoryDirectory implements HistoryFiles {
                     Math.max(first, excerpt.end()),
                     Math.min(end, first + fileBytes),
                     end,
-                    bytes == end - first,
-                    excerpt.bytes(files));
+                    bytes == end - first);
         }
     }
 
@@ -428,7 +390,7 @@ public final class HistoryDirectory implements HistoryFiles {
                     ? older.read(files, position, part)
                     : files.read(file(position), position % fileBytes, part);
         } catch (NoSuchFileException missing) {
-            return older.equals(excerpt) ? 0 : readStep(files, position, into);
+            return 0;
         }
     }
 
@@ -437,6 +399,22 @@ public final class HistoryDirectory implements HistoryFiles {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
             return Math.min(TAIL_BYTES, end - startOf(files, end));
+        }
+    }
+
+    /** See {@link SnapshotStore#readHistory}. A part comes from a single file. */
+    public byte[] send(long index, long back, int maxBytes) throws IOException {
+        long end = endOf(index) - back;
+        long length = Math.min(Math.min(STEP, maxBytes), tailBytes(index) - back);
+        if (end <= 0 || length <= 0) {
+            return new byte[0];
+        }
+        long start = Math.max(end - length, startOfFile(end - 1));
+        long excerptEnd = excerpt.end();
+        start = end > excerptEnd ? Math.max(start, excerptEnd) : start;
+        ByteBuffer bytes = ByteBuffer.allocate((int) (end - start));
+        try (DataFiles files = directory.forAnotherThread()) {
+            return readStep(files, start, bytes) == bytes.capacity() ? bytes.array() : new byte[0];
         }
     }
 

@@ -394,7 +394,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized byte[] readHistory(Snapshot snapshot, long back, int maxBytes)
             throws IOException {
         checkOpen();
-        return history.sender().send(snapshot.index(), back, maxBytes);
+        return history.send(snapshot.index(), back, maxBytes);
     }
 
     @Override
