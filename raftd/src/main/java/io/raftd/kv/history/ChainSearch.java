@@ -12,9 +12,9 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what some keys were at a revision, which their first change after it tells. The changes of
- * a key form a chain, newest first. A busy key has a long chain, but then its first change is
- * usually close to the revision, so the search also walks forwards from there.
+ * Finds the values that some keys had at a revision, by reading each key's first change after it.
+ * The changes of a key form a chain, newest first. A busy key has a long chain, but then its first
+ * change is usually close to the revision, so the search also walks forwards from there.
  *
  * <p>One thread at a time may use a search.
  */
@@ -105,7 +105,8 @@ final class ChainSearch {
     }
 
     /**
-     * Searches as far as the quota allows. At the end it loads one key, and some that follow it.
+     * Continues the search until the quota runs out. Once all keys are found, it loads the old cell
+     * of {@code needed}, and those of the following keys while they fit.
      */
     void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, Quota quota)
             throws UnreadableChange {

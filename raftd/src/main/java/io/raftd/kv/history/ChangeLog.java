@@ -32,8 +32,8 @@ final class ChangeLog {
     private long missingThrough = -1;
 
     /**
-     * The bytes before this position are dropped or damaged. Up to the first chunk, only lenders
-     * are sure to follow.
+     * The position before which bytes are dropped or damaged. Between it and the first chunk, the
+     * files may have only the changes that later ones borrow from.
      */
     private long intactFrom;
 
@@ -92,7 +92,10 @@ final class ChangeLog {
         return Math.max(firstNeededBy(allowed), withinCapacity);
     }
 
-    /** Returns the index of the first chunk that the chunks from {@code first} on need. */
+    /**
+     * Returns the index of the oldest chunk that those from {@code first} on borrow from, or
+     * {@code first} if there is none.
+     */
     int firstNeededBy(int first) {
         long needed = end;
         for (Chunk chunk : chunks.subList(first, chunks.size())) {
@@ -132,6 +135,7 @@ final class ChangeLog {
         }
     }
 
+    /** Removes written chunks from the heap, oldest first, until the rest fit the buffer. */
     private void evict() {
         while (!recent.isEmpty()
                 && recent.element().end <= writer.written()
@@ -189,7 +193,10 @@ final class ChangeLog {
                         .orElse(chunks.get(i).start);
     }
 
-    /** Returns a time that the changes from a revision on reach back to, or else {@code nowMs}. */
+    /**
+     * Returns the time of the first change from a revision on, or {@code nowMs} if there is none.
+     * If that change is only in the files, the result may be a little later.
+     */
     long timeOf(long revision, long nowMs) {
         int i = chunkOf(revision);
         if (i == chunks.size()) {
@@ -239,14 +246,17 @@ final class ChangeLog {
         return deletions;
     }
 
-    /** Deletes all that precedes the first chunk. */
+    /** Deletes the bytes before the first chunk, which loses the changes that borrow from them. */
     private void dropLenders() {
         loseBefore(start());
         writer.deleteBefore(start());
         evict();
     }
 
-    /** Gives up the revisions that need bytes before a position. Those in the heap follow later. */
+    /**
+     * Marks the revisions that need bytes before a position as missing. Chunks in the heap have
+     * their old values, so {@link #evict} marks those later.
+     */
     private void loseBefore(long position) {
         intactFrom = Math.max(intactFrom, position);
         int last = Chunk.lastLostBefore(chunks, intactFrom);
@@ -255,7 +265,7 @@ final class ChangeLog {
         }
     }
 
-    /** Gives up the revisions that need an unreadable change, unless they are gone already. */
+    /** Handles a failed read: marks the revisions that need the change as missing, and warns. */
     private void failed(IOException failure) {
         long position = failure instanceof UnreadableChange change ? change.position : start();
         long before = missingThrough;

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Some consecutive changes, which enter and leave the heap together. Their description stays. */
+/**
+ * A run of consecutive changes, which are written, read and dropped together. Its positions,
+ * revisions and times stay in the heap even when the changes are only in the files.
+ */
 final class Chunk {
     /** The heap size of a chunk without its changes. */
     static final int BYTES = 80;
@@ -38,7 +41,7 @@ final class Chunk {
         return chunk;
     }
 
-    /** Extends the description by the change before the first one, or after the last one. */
+    /** Extends the chunk's bounds to include a change just before or after it. */
     void cover(RecordedChange change) {
         long needs = Math.min(needs(), change.needs());
         if (change.position() < start) {
@@ -62,7 +65,7 @@ final class Chunk {
         return start - reach;
     }
 
-    /** Returns whether only the files have the changes, which need bytes before a position. */
+    /** Returns whether the chunk is unreadable once the bytes before a position are gone. */
     boolean isLostBefore(long position) {
         return changes == null && needs() < position;
     }

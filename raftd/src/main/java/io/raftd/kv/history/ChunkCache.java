@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings chunks back from the files, and keeps those that were used last. A borrowed value takes a
- * read of its own, so a chunk has only those that a reader has asked for.
+ * Reads chunks from the files, and caches the most recently used. Each borrowed old value costs
+ * another read, so it is fetched only if a reader asks for it.
  */
 final class ChunkCache {
     private final ReadQueue reads;
@@ -22,8 +22,8 @@ final class ChunkCache {
     private long bytes;
 
     /**
-     * A read in progress. All readers share that of an absent chunk, for which {@code keys} is
-     * null. Those of one range share the read of its old values.
+     * A read in progress, which readers share. It fetches the chunk itself if {@code keys} is null,
+     * and otherwise the old values of those keys.
      */
     private record Load(Chunk chunk, @Nullable KeyRange keys) {}
 

@@ -24,7 +24,7 @@ final class ChunkWriter {
     private long unwrittenBytes;
     private long written;
 
-    /** Nobody needs the bytes before this position. */
+    /** The position before which the files are to be deleted. */
     private long obsolete;
 
     private long deleted;
@@ -50,7 +50,7 @@ final class ChunkWriter {
         worker = thread;
     }
 
-    /** Returns the position from which changes must stay in the heap. */
+    /** Returns the position up to which changes are written or dropped. */
     long written() {
         return written;
     }
@@ -68,6 +68,7 @@ final class ChunkWriter {
         return share.allowance();
     }
 
+    /** Returns how much of the disk the history may take with its lenders. */
     long capacity() {
         return share.capacity();
     }

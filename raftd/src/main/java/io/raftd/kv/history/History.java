@@ -11,13 +11,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which changes stay. All replicas agree on the {@link #oldest} revision, because the
- * outcome of a command can depend on it. From the first {@link #trim} on, only commands move it;
- * until then the {@link Ledger} does too.
+ * Records the changes to the keys, and decides when to drop them. All replicas agree on the
+ * {@link #oldest} revision, because the outcome of a command can depend on it. From the first
+ * {@link #trim} on, only commands move it; until then the {@link Ledger} does too.
  *
- * <p>What a node has can differ ({@link #oldestReadable}). It has more for its own clients: the
- * newest revision, and what they ask for with {@link #retainFrom} and {@link #hold}. It has less if
- * its files are damaged or exceed their share of the disk.
+ * <p>A node may have more or fewer changes than that ({@link #oldestReadable}). It keeps more for
+ * its own clients: the newest revision, and what they ask for with {@link #retainFrom} and
+ * {@link #hold}. It has fewer if its files are damaged or exceed their share of the disk.
  *
  * <p>The revisions are ordered as follows:
  *
@@ -50,10 +50,10 @@ public final class History {
     private boolean closed;
     private boolean mayBorrow;
 
-    /** No change borrows from one before this position, so none reaches across a {@link #clear}. */
+    /** The first position that a new change may borrow from. {@link #clear} raises it. */
     private long borrowsFrom;
 
-    /** The revision that was needed when the chunks were last looked at. */
+    /** The oldest needed revision when {@link #dropUnneeded} last searched the chunks. */
     private long droppedFor = -1;
 
     private long oldest;
@@ -74,15 +74,15 @@ public final class History {
     private long added;
     private int views;
 
-    /** The changes up to this revision came from a snapshot, which does not record their time. */
+    /** The last revision that was loaded from a snapshot, which does not record times. */
     private long untimedThrough;
 
     private long squeezedMs = Long.MIN_VALUE;
 
-    /** The {@link #limit} when a change was last pushed out. */
+    /** The {@link #limit} at the time of {@link #squeezedMs}. */
     private long squeezedLimit;
 
-    /** A chunk that this node had no room for, and that other nodes may still keep. */
+    /** A chunk that this node dropped for lack of room, and that other nodes may still keep. */
     private @Nullable Chunk evicted;
 
     /** The revision of the last {@link #compact}. Snapshots do not record it. */
@@ -109,12 +109,12 @@ public final class History {
         log.reads.runOn(reads);
     }
 
-    /** Sets how much heap the tombstones may take, and the changes that the disk cannot. */
+    /** Sets how much heap the tombstones and the unwritten changes may take. */
     public void limitHeap(LongSupplier spare) {
         spareBytes = spare;
     }
 
-    /** Allows the formats of the feature level that the cluster has at the last applied entry. */
+    /** Selects the format of new changes by the feature level at the last applied entry. */
     public void allow(int featureLevel) {
         mayBorrow = featureLevel >= BORROWING_LEVEL;
     }
@@ -127,7 +127,9 @@ public final class History {
     }
 
     /**
-     * Continues a history without a ledger, of which this node has the changes from a revision on.
+     * Continues a history that was found in the files, and so has no ledger.
+     *
+     * @param from the revision from which the files have every change
      */
     void resume(long storedOldest, long storedFirstChanged, long from, long revision) {
         started = true;
@@ -157,7 +159,7 @@ public final class History {
         return spareBytes.getAsLong();
     }
 
-    /** Returns whether reading the changes from a revision on takes the files. */
+    /** Returns whether some changes from a revision on must be read from the files. */
     public boolean isCold(long revision) {
         return bytesFrom(revision) > 0 && !log.isRecent(log.positionOf(revision));
     }
@@ -202,8 +204,9 @@ public final class History {
     }
 
     /**
-     * Returns the revision from which changes were dropped only for their age or size, so that a
-     * watch may go on without them. It is not replicated, and snapshots do not record it.
+     * Returns the first revision at which a watch may resume although its changes are gone. Earlier
+     * ones were compacted or replaced, which a watch must be told. The value is not replicated, and
+     * snapshots do not record it.
      */
     public long oldestResumable() {
         return oldestResumable;
@@ -258,14 +261,16 @@ public final class History {
         return log.heapBytes() + (ledger == null ? 0 : ledger.heapBytes());
     }
 
-    /** Returns a cluster time that the history reaches back to, or else {@code nowMs}. */
+    /**
+     * Returns about when the oldest readable change was made, or {@code nowMs} if there is none.
+     */
     public long oldestMs(long nowMs) {
         return log.timeOf(Math.max(oldest, oldestReadable()), nowMs);
     }
 
     /**
-     * Returns the time of the newest change that a limit has pushed out. Returns Long.MIN_VALUE if
-     * there is none, or if the room has since doubled, so that the shortage is over.
+     * Returns the time of the newest change that a trim or a size limit has dropped. Returns
+     * Long.MIN_VALUE if there is none, or if the limit has doubled since then.
      */
     long squeezedMs() {
         return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
@@ -339,13 +344,14 @@ public final class History {
                 : ChangeFormat.COMPACT;
     }
 
+    /** Drops all tombstones if they exceed the spare heap. */
     void limitTombstones() {
         if (tombstones.bytes() > spareBytes.getAsLong()) {
             tombstones.forgetThrough(newest, 0);
         }
     }
 
-    /** Returns whether writes must wait for the disk to take the changes so far. */
+    /** Returns whether writes must pause, because too many changes wait for the disk. */
     public boolean isCongested() {
         return log.writer.unwrittenBytes() > log.space.bufferBytes() / 2 && !log.writer.isFailing();
     }
@@ -378,6 +384,7 @@ public final class History {
         forbidResumingBefore(revision);
     }
 
+    /** Drops the changes before a revision, and updates {@link #squeezedMs}. */
     private void squeezeBefore(long revision) {
         if (revision - 1 > untimedThrough && revision > oldestReadable()) {
             squeezedMs = log.timeOf(revision - 1, squeezedMs);
@@ -426,7 +433,10 @@ public final class History {
         return Math.max(0, spareBytes.getAsLong() - tombstones.bytes()) / 4 / (views + 1);
     }
 
-    /** Holds the changes of the ledger for a snapshot, even beyond the share of the disk. */
+    /**
+     * Keeps all changes for a snapshot that copies them, until the result is run. They stay even if
+     * they exceed the allowance.
+     */
     Runnable holdLedger() {
         Runnable release = hold(oldest);
         copiedFrom = oldest;
@@ -436,14 +446,17 @@ public final class History {
         };
     }
 
-    /** Frees what nobody needs. Returns false if the quota ran out first. */
+    /**
+     * Frees the chunks and tombstones that no reader needs. Returns false if the quota ran out
+     * first.
+     */
     public boolean reclaim(Quota quota) {
         dropUnneeded();
         tombstones.forgetThrough(oldestReadable - 1, 0);
         if (!tombstones.sweep(quota)) {
             return false;
         }
-        // The older half goes well before all would have to, so the recent past stays readable.
+        // Drop the older half early. At the limit, the recent tombstones would be dropped too.
         if (tombstones.bytes() > 0 && tombstones.bytes() > spareBytes.getAsLong() / 3 * 2) {
             long middle = (Math.max(tombstones.since(), oldestReadable) + oldestNeeded()) / 2;
             if (middle > tombstones.since() && middle < oldestNeeded()) {
@@ -480,9 +493,9 @@ public final class History {
     }
 
     /**
-     * Drops the oldest changes that exceed the share of the disk or of the heap, whoever needs
-     * them. Those in a ledger go only if the heap cannot hold them either, because snapshots must
-     * contain them.
+     * Drops the oldest chunks until the rest fit the disk and the heap, even if a reader needs
+     * them. Snapshots must contain the changes in a ledger, so those are dropped only if they can
+     * neither be written nor held in the heap.
      */
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
@@ -500,6 +513,7 @@ public final class History {
         }
     }
 
+    /** Records that this many of the oldest chunks are about to be dropped for lack of room. */
     private void noteEviction(int chunks) {
         Chunk last = log.chunks().get(chunks - 1);
         squeezedMs = Math.max(squeezedMs, last.lastTimeMs);
@@ -517,6 +531,7 @@ public final class History {
         log.close(then);
     }
 
+    /** Returns the warning that a failed read has shortened the history. */
     static String shortened(IOException cause, long from) {
         return FileProblem.reason(cause) + "; this node's history now starts at revision " + from
                 + ", and no key is affected";

@@ -17,7 +17,8 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a start would learn from reading the whole history of a snapshot, so that it need not.
+ * Lists a history's chunks and the last change of each key, so that a start need not scan the
+ * files.
  *
  * <pre>
  *   index     = version(1) digest(8) from(8) since(8) count(4) chunk... count(8) tombstone...

@@ -40,7 +40,7 @@ public record HistoryPolicy(long windowMs) {
         if (level >= Snapshot.SEPARATE_HISTORY_LEVEL && outgrown) {
             return new MvccCommand.TrimHistory(history.oldest());
         }
-        // With a trim at hand, a lower limit would only drop a large change before that trim.
+        // If a trim is allowed, keep the limit high, so that no large change is dropped before it.
         long limit = level >= Snapshot.SEPARATE_HISTORY_LEVEL
                 ? MvccCommand.SMALL_HISTORY_BYTES
                 : steppedLimit(

@@ -78,7 +78,9 @@ public final class HistorySnapshot implements AutoCloseable {
         digestChange = started ? digest - history.digest() : 0;
     }
 
-    /** Returns what leaving out changes adds to the store's digest. */
+    /**
+     * Returns by how much the snapshot's digest differs from the store's, if it omits the changes.
+     */
     public long digestChange() {
         return digestChange;
     }
@@ -97,7 +99,10 @@ public final class HistorySnapshot implements AutoCloseable {
         return selfContained;
     }
 
-    /** Returns, on the event loop, whether the files have what they are going to get. */
+    /**
+     * Returns whether the snapshot need not wait for changes to reach the files. Call this on the
+     * event loop.
+     */
     public boolean isReady() {
         return selfContained || log.writer.written() >= end || log.writer.isFailing();
     }

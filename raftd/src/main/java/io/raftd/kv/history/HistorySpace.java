@@ -34,20 +34,20 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * Returns how far back a change may borrow its old value. The files keep up to that much more
-     * than their readers are offered, so it is a small part of the history's share of the disk.
+     * Returns how far back a change may borrow its old value. Lenders take up to that much extra
+     * disk space, so it is a small part of the allowance.
      */
     long borrowingDistance(long allowance) {
         return Math.min(
                 ChangeFormat.MAX_BORROWING_DISTANCE, Math.min(8 * bufferBytes, allowance / 16));
     }
 
-    /** Returns the size up to which a start reads a history, which then needs no index. */
+    /** Returns the size of the longest history that a start scans. A longer one gets an index. */
     long shortBytes() {
         return 16 * bufferBytes;
     }
 
-    /** Returns how many chunks the heap can describe, if it has that much to spare. */
+    /** Returns how many {@link Chunk} objects fit into the heap, given its spare bytes. */
     long maxChunks(long spareBytes) {
         return Math.max(2 * bufferBytes, spareBytes / 2) / Chunk.BYTES;
     }

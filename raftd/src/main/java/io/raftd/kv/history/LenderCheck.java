@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds out at a start which changes still have the lenders that lie before the first chunk. */
+/**
+ * Checks at a start which changes can still read their borrowed old values. Those that borrow from
+ * before the first chunk may have lost them.
+ */
 final class LenderCheck {
     private final List<Chunk> chunks;
     private final long start;
@@ -14,10 +17,10 @@ final class LenderCheck {
     private long needs;
 
     /**
-     * Chunks, of which those after a revision have all their lenders.
+     * The checked chunks.
      *
-     * @param needs the first position that those need
-     * @param lostThrough that revision, or -1
+     * @param needs the first position that the readable changes need
+     * @param lostThrough the last revision that has lost an old value, or -1
      */
     record Result(List<Chunk> chunks, long needs, long lostThrough) {}
 

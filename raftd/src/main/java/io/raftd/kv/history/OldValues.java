@@ -7,8 +7,8 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one reader what keys were at an old revision. If that takes the files, it asks them for the
- * keys that the reader will need next as well, and for more of those each time.
+ * Looks up the values of keys at an old revision, for one reader. When it must read the files, it
+ * also fetches the reader's next keys, twice as many each time.
  */
 public final class OldValues {
     private static final int MAX_KEYS = 1024;
@@ -29,7 +29,7 @@ public final class OldValues {
     private boolean reading;
     private boolean failed;
 
-    /** Whether the reader is a client. Otherwise it is an entry, for which all later ones wait. */
+    /** Whether the reader is a client, and not a log entry that is being applied. */
     private boolean forClient;
 
     /** The keys that a reader comes to next. */

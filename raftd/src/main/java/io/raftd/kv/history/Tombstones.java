@@ -44,7 +44,7 @@ public final class Tombstones {
         return tree;
     }
 
-    /** Returns the revision after which each change can be reached from its key or tombstone. */
+    /** Returns the revision after which no tombstone has been dropped. */
     public long since() {
         return since;
     }
@@ -80,7 +80,11 @@ public final class Tombstones {
         return position;
     }
 
-    /** Gives up the tombstones up to a revision, which are at most {@code count}. */
+    /**
+     * Marks the tombstones up to a revision as obsolete, for {@link #sweep} to free.
+     *
+     * @param count the most that this can affect, which sets how far the sweep goes
+     */
     void forgetThrough(long revision, long count) {
         since = Math.max(since, revision);
         if (newest <= since && bytes > 0) {

@@ -18,6 +18,9 @@
  * that is near ({@link io.raftd.kv.history.ChangeFormat}). So some chunks stay only as lenders, and
  * losing a chunk also costs the changes that borrow from it.
  *
+ * <p>The <i>allowance</i> is the disk space for the changes that readers may ask for. The
+ * <i>capacity</i> also covers their lenders.
+ *
  * <p>No replicated state depends on the files. A node that loses them, or lacks the room, only has
  * a shorter history than the others. The event loop never touches a file: a reader that needs one
  * ends its slice with {@link io.raftd.capacity.work.Quota#await}, and tries again when the data is
