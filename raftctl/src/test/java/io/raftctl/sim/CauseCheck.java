@@ -2,11 +2,11 @@ package io.raftctl.sim;
 
 import static io.raftctl.sim.Workstation.strings;
 import static io.raftctl.sim.Workstation.text;
-import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
 import io.raftd.raft.model.Member;
 import io.raftd.sim.SimNode;
+import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,35 +32,25 @@ record CauseCheck(Truth truth, Workstation raftctl) {
     void check(Troubles.@Nullable Kind only) {
         truth.troubles().awaitSteady();
         Workstation.Result doctor = raftctl.run("doctor");
+        while (truth.troubles().hasAutopilotActedSince(doctor.startedAt())) {
+            truth.world().run(SimPlan.SECOND);
+            doctor = raftctl.run("doctor");
+        }
         List<JsonObject> causes = doctor.objects("causes").stream()
                 .filter(cause -> !text(cause, "severity").equals("NOTE"))
                 .toList();
-        boolean judged = truth.judges(
+        if (!truth.judges(
                 "no cause is hidden",
-                !doctor.json().has("error")
-                        && !names(causes, List.of("NOT_FORMED"))
-                        && !truth.troubles().hasAutopilotActedSince(doctor.startedAt()));
-        if (only != null) {
-            truth.judges("one cause", judged && !causes.isEmpty());
-        }
-        if (!judged) {
+                !doctor.json().has("error") && !names(causes, List.of("NOT_FORMED")))) {
+            Violation.unless(
+                    truth.voters().stream().map(truth::machine).noneMatch(truth::isInPlace),
+                    "The doctor overlooks the cluster: %s",
+                    doctor);
             return;
         }
-        Violation.unless(
-                only == null
-                        || HAS_SEVERAL_CAUSES.contains(only)
-                                && causes.stream()
-                                        .allMatch(cause -> names(List.of(cause), codes(only)))
-                        || causes.isEmpty()
-                        || causes.size() == 1
-                                && names(causes, List.of("AUTOPILOT_BLOCKED"))
-                                && !truth.hasName(truth.world()
-                                        .node(strings(causes.get(0), "nodes").get(0)))
-                        || causes.size() == 1
-                                && names(doctor.objects("causes").subList(0, 1), codes(only)),
-                "One trouble is not one cause, %s: %s",
-                only,
-                doctor);
+        if (only != null) {
+            checkOneCause(only, causes, doctor);
+        }
         for (Member member : truth.committed().members()) {
             for (List<String> codes :
                     truth.isKnown(member) ? faults(member) : List.<List<String>>of()) {
@@ -86,6 +76,43 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         causes.stream()
                 .filter(cause -> text(cause, "code").equals("NETWORK_SPLIT"))
                 .forEach(this::checkSides);
+    }
+
+    private void checkOneCause(
+            Troubles.Kind only, List<JsonObject> causes, Workstation.Result doctor) {
+        List<SimNode> members =
+                truth.committed().members().stream().map(truth::machine).toList();
+        if (!truth.judges(
+                "one cause", !causes.isEmpty() || members.stream().noneMatch(this::hasMildFault))) {
+            return;
+        }
+        boolean right;
+        if (causes.isEmpty()) {
+            right = truth.committed().members().stream().allMatch(truth::isSound)
+                    && (members.size() == 1
+                            || members.stream()
+                                    .allMatch(node -> Math.abs(node.clocks().wallOffset()) < 1000));
+        } else if (HAS_SEVERAL_CAUSES.contains(only)
+                && causes.stream().allMatch(cause -> names(List.of(cause), codes(only)))) {
+            right = true;
+        } else if (names(causes, List.of("AUTOPILOT_BLOCKED"))) {
+            right = causes.size() == 1
+                    && !truth.hasName(
+                            truth.world().node(strings(causes.get(0), "nodes").get(0)));
+        } else {
+            right = causes.size() == 1
+                    && names(doctor.objects("causes").subList(0, 1), codes(only));
+        }
+        Violation.unless(right, "One trouble is not one cause, %s: %s", only, doctor);
+    }
+
+    /** Returns whether the node has a fault that does no harm under a light load. */
+    private boolean hasMildFault(SimNode node) {
+        return node.hasSmallHeap()
+                || node.diskLatency() > SimNode.DISK_LATENCY
+                        && node.diskLatency() < 100 * SimPlan.MILLISECOND
+                || truth.troubles().links().stream()
+                        .anyMatch(link -> !link.cut() && link.to() == node);
     }
 
     private static List<String> codes(Troubles.Kind kind) {
@@ -126,7 +153,7 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         if (node.isDiskHung()) {
             faults.add(List.of("DISK_STALLED"));
         }
-        if (requireNonNull(node.status()).alarms().full()) {
+        if (node.files().space().isFull()) {
             faults.add(NO_SPACE);
         }
         if (!node.address().equals(member.address())) {

@@ -4,7 +4,6 @@ import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
@@ -93,10 +92,7 @@ final class CommandCheck {
         long fullLogs = truth.fullLogs();
         boolean tookWrites = ElectionInvariants.isMajority(
                 truth.committed(),
-                voter -> truth.answers(voter)
-                        && !requireNonNull(world.node(voter.node()).status())
-                                .alarms()
-                                .full());
+                voter -> truth.answers(voter) && !truth.isLogFull(world.node(voter.node())));
         startedAt = world.events().now();
         updatesAddress = words.contains("update");
         Workstation.Result result = raftctl.run(words, patience);
@@ -116,8 +112,8 @@ final class CommandCheck {
                 result);
         Violation.unless(
                 result.exit() != 0 || order.holds().getAsBoolean(), "Exit 0 is false: %s", result);
-        // A log that fills meanwhile is a further failure, which a refused change has not caused.
-        boolean overtaken = result.exit() == ErrorCode.REFUSED.exit()
+        // A log that fills meanwhile is a further failure, unless the voters have changed.
+        boolean overtaken = result.exit() != 0
                 && truth.fullLogs() > fullLogs
                 && truth.configurations().noneMatch(Configuration::isJoint)
                 && truth.voters().equals(voters);

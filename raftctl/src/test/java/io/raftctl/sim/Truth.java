@@ -4,6 +4,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.names.MemberState;
+import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
@@ -92,9 +93,20 @@ record Truth(Simulator world, Troubles troubles) {
     boolean hasFailed(Member member) {
         SimNode node = machine(member);
         return !answers(member.replica())
-                || hasLostFiles(node)
+                || hasLostDirectory(node)
                 || node.isDiskHung()
-                || requireNonNull(node.status()).alarms().full();
+                || isLogFull(node);
+    }
+
+    /**
+     * Returns whether the disk is full, and the log has used up the space that it had set aside.
+     * Only the node knows the latter, but an alarm on a disk with space counts for nothing.
+     */
+    boolean isLogFull(SimNode node) {
+        NodeStatus status = node.status();
+        return node.files().space().isFull()
+                && status != null
+                && status.alarms().full();
     }
 
     /** Returns whether the machine runs, and has a good disk and enough memory. */
@@ -102,7 +114,7 @@ record Truth(Simulator world, Troubles troubles) {
         return answers(node)
                 && !node.isDiskHung()
                 && !isSlow(node)
-                && !hasLostFiles(node)
+                && !hasLostDirectory(node)
                 && !node.files().space().isFull()
                 && !node.hasSmallHeap()
                 && !node.damage().isWithoutLog();
@@ -130,6 +142,11 @@ record Truth(Simulator world, Troubles troubles) {
                         one != other && link.cut() && link.touches(one) && link.touches(other));
     }
 
+    boolean joinsRunningMembers(Troubles.BadLink link) {
+        return Stream.of(link.from(), link.to())
+                .allMatch(node -> member(node) != null && answers(node));
+    }
+
     boolean isKnown(Member member) {
         return configurations().allMatch(c -> member.equals(c.member(member.replica())));
     }
@@ -147,8 +164,8 @@ record Truth(Simulator world, Troubles troubles) {
         return troubles.links().isEmpty() && committed().members().stream().allMatch(this::isSound);
     }
 
-    private static boolean hasLostFiles(SimNode running) {
-        return requireNonNull(running.status()).alarms().lostFiles().isBeyondRepair();
+    private static boolean hasLostDirectory(SimNode running) {
+        return !running.files().list("").contains("identity");
     }
 
     private static boolean isSlow(SimNode node) {
@@ -168,9 +185,7 @@ record Truth(Simulator world, Troubles troubles) {
 
     /** Counts the logs that have used up the space which they had set aside. */
     long fullLogs() {
-        return world.nodes().stream()
-                .filter(node -> node.status() != null && node.status().alarms().full())
-                .count();
+        return world.nodes().stream().filter(this::isLogFull).count();
     }
 
     boolean isSlow() {

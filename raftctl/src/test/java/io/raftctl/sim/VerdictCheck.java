@@ -127,6 +127,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         }
         for (Troubles.BadLink link : truth.troubles().links()) {
             if (link.cut()
+                    && truth.joinsRunningMembers(link)
                     && truth.judges(
                             "verdict names link",
                             truth.isInPlace(link.from()) && truth.isInPlace(link.to()))) {

@@ -182,7 +182,7 @@ public final class DiskFaults {
         files.replace(image);
         if (canFallBack(files)) {
             fault.tookEffect();
-            fault.world().coordination().history().excuse();
+            fault.world().coordination().history().excuse(node.id());
             files.faults().killAfter(fault.random().below(24));
             node.startIfDown();
             files.faults().cancelKill();

@@ -413,7 +413,7 @@ final class Incarnation implements NodeHost {
         hadDiskFault |=
                 machine.files().faults().isFailing() || machine.files().space().isFull();
         if (hadDiskFault) {
-            world.coordination().history().excuse();
+            world.coordination().history().excuse(machine.id());
         }
     }
 

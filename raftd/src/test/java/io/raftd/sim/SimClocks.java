@@ -46,6 +46,10 @@ public final class SimClocks {
         wallOffsetMs = ms;
     }
 
+    public long wallOffset() {
+        return wallOffsetMs;
+    }
+
     void boot() {
         asleepAt = null;
     }

@@ -95,7 +95,7 @@ public final class SimDamage {
         withoutLog = true;
         refused = false;
         awaitsRebuild = false;
-        world.coordination().history().excuse();
+        world.coordination().history().excuse(node.id());
     }
 
     void abandonedLog() {
@@ -112,7 +112,7 @@ public final class SimDamage {
 
     /** Starts the process on damaged files. {@code before} holds the undamaged files. */
     void startDamaged(SortedMap<String, byte[]> before) {
-        world.coordination().history().excuse();
+        world.coordination().history().excuse(node.id());
         good = before;
         restoreOnRefusal = false;
         node.startIfDown();

@@ -5,8 +5,10 @@ import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Snapshot;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -34,10 +36,11 @@ final class SimHistory {
 
     private int bufferBytes;
 
-    /**
-     * The last revision that a node may lack. Nodes pass a short history on, so it is one for all.
-     */
-    private long excused = -1;
+    /** The last revision that each node may lack, by its id. */
+    private final Map<String, Long> excused = new HashMap<>();
+
+    /** The same for the senders of each snapshot, who pass a short history on. */
+    private final Map<Snapshot, Long> passedOn = new HashMap<>();
 
     private record Transfer(Snapshot snapshot, long bytes) {}
 
@@ -76,34 +79,39 @@ final class SimHistory {
         }
     }
 
-    /** Allows nodes to lack the changes so far, and those of the entry that is being applied. */
-    void excuse() {
-        excused = committed.totals().revision() + 1;
+    /** Allows a node to lack the changes so far, and those of the entry that is being applied. */
+    void excuse(String node) {
+        excused.put(node, committed.totals().revision() + 1);
+    }
+
+    void sends(String node, Snapshot snapshot) {
+        passedOn.merge(snapshot, excused.getOrDefault(node, -1L), Math::max);
     }
 
     void sentAll(Snapshot snapshot, long bytes) {
         complete.add(new Transfer(snapshot, bytes));
     }
 
-    void received(Snapshot snapshot, long bytes) {
+    void received(String node, Snapshot snapshot, long bytes) {
+        excused.merge(node, passedOn.getOrDefault(snapshot, -1L), Math::max);
         if (snapshot.isFollowedByHistory() && !complete.contains(new Transfer(snapshot, bytes))) {
-            excuse();
+            excuse(node);
         }
     }
 
-    /** Returns the revision from which every node must have the changes. */
-    private long oldest() {
-        return Math.max(committed.totals().oldest(), excused + 1);
+    /** Returns the revision from which the node must have the changes. */
+    private long oldest(String node) {
+        return Math.max(committed.totals().oldest(), excused.getOrDefault(node, -1L) + 1);
     }
 
     /** Returns whether a node has a cause to lack the changes before a revision, and notes it. */
-    boolean mayStartAt(long revision) {
-        if (revision > oldest() && exceedsHeap(revision - 1)) {
-            excused = revision - 1;
+    boolean mayStartAt(String node, long revision) {
+        if (revision > oldest(node) && exceedsHeap(revision - 1)) {
+            excused.put(node, revision - 1);
         }
         world.judgements()
-                .judges("length of history", oldest() == committed.totals().oldest());
-        return revision <= oldest();
+                .judges("length of history", oldest(node) == committed.totals().oldest());
+        return revision <= oldest(node);
     }
 
     /**
@@ -116,12 +124,13 @@ final class SimHistory {
         return committed.countFrom(needed) > MOST_CHUNKS;
     }
 
-    void check(StoreReader store) {
+    void check(String node, StoreReader store) {
         Violation.unless(
                 !world.plan().coordination()
                         || !store.keepsHistory()
-                        || mayStartAt(store.oldestRetained()),
-                "History: a node has lost the changes before revision %d without a cause",
+                        || mayStartAt(node, store.oldestRetained()),
+                "History: %s has lost the changes before revision %d without a cause",
+                node,
                 store.oldestRetained());
     }
 }

@@ -163,7 +163,8 @@ final class SimWatcher {
         public void compacted(long oldest) {
             send(() -> {
                 Violation.unless(
-                        next < oldest && world.coordination().history().mayStartAt(oldest),
+                        next < oldest
+                                && world.coordination().history().mayStartAt(node.id(), oldest),
                         "Watch: %s skips from revision %d to %d without need",
                         node.id(),
                         next,

@@ -52,6 +52,7 @@ final class WatchedSnapshots implements SnapshotStore {
 
     @Override
     public byte[] read(Snapshot snapshot, long offset, int maxBytes) throws IOException {
+        history.sends(durableState.self().node(), snapshot);
         return snapshots.read(snapshot, offset, maxBytes);
     }
 
@@ -83,6 +84,7 @@ final class WatchedSnapshots implements SnapshotStore {
     @Override
     public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException {
         byte[] read = snapshots.readHistory(snapshot, back, maxBytes);
+        history.sends(durableState.self().node(), snapshot);
         if (read.length == 0) {
             history.sentAll(snapshot, back);
         }
@@ -103,7 +105,8 @@ final class WatchedSnapshots implements SnapshotStore {
     @Override
     public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         durableState.aboutToStore(snapshot.point());
-        history.received(snapshot, receivedHistory.getOrDefault(snapshot, 0L));
+        history.received(
+                durableState.self().node(), snapshot, receivedHistory.getOrDefault(snapshot, 0L));
         // A crash in the next call may leave the snapshot in place.
         durableState.installed(snapshot);
         boolean valid = snapshots.install(snapshot, reader);

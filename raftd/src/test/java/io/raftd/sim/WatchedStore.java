@@ -68,7 +68,7 @@ final class WatchedStore implements StateMachine {
         checkTurn(quota, changes.getAsLong());
         if (result != null) {
             watched.applied(entry, result, store.digest());
-            coordination.history().check(store.reader());
+            coordination.history().check(watched.durableState().self().node(), store.reader());
         }
         return result;
     }
