@@ -4,6 +4,7 @@ import static io.raftd.sim.SimPlan.MILLISECOND;
 
 import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.sim.ElectionInvariants;
@@ -62,6 +63,10 @@ final class Downtime {
         /** The nodes that went on leading. Only they can tell that nothing committed. */
         final Set<SimNode> leaders = new HashSet<>();
 
+        /** The last election in it, or null. */
+        @Nullable
+        ElectionResult election;
+
         long length() {
             return to - from;
         }
@@ -80,8 +85,14 @@ final class Downtime {
         this.truth = truth;
         world = truth.world();
         world.events().after(0, this::sample);
-        world.observe((node, event) ->
-                electedTerm = event instanceof Event.LeaderElected ? event.term() : electedTerm);
+        world.observe((node, event) -> {
+            if (event instanceof Event.LeaderElected elected) {
+                electedTerm = event.term();
+                if (open != null) {
+                    open.election = elected.result();
+                }
+            }
+        });
     }
 
     List<Period> periods() {
@@ -226,7 +237,7 @@ final class Downtime {
 
     private boolean canCommit(SimNode leader) {
         return truth.answers(leader)
-                && !status(leader).alarms().full()
+                && !truth.isLogFull(leader)
                 && ElectionInvariants.isMajority(
                         Objects.requireNonNull(status(leader).membership().configuration()),
                         replica -> {
@@ -236,7 +247,7 @@ final class Downtime {
                                     && !node.isDiskHung()
                                     && canBeFed(node, leader)
                                     && !lacksRoom(node, leader)
-                                    && !status(node).alarms().full();
+                                    && !truth.isLogFull(node);
                         });
     }
 

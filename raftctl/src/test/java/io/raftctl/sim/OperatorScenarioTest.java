@@ -61,6 +61,25 @@ class OperatorScenarioTest {
     }
 
     @Test
+    void outageIsMeasuredAlthoughItsOnlyWitnessWakesUpToOldHeartbeats() {
+        world.run(2 * SECOND);
+        n3.pause();
+        world.run(SECOND / 4);
+        world.node("n1").losePower();
+        world.node("n2").losePower();
+        world.run(20 * SECOND);
+        n3.clocks().wallOffset(-3_600_000);
+        n3.resume();
+        world.run(10 * SECOND);
+        world.node("n2").startIfDown();
+        assertThat(writer.commitsWithin(5 * SECOND)).isTrue();
+        assertThat(Workstation.objects(succeeds("elections", "history"), "outages"))
+                .singleElement()
+                .satisfies(outage -> assertThat(outage.get("durationMs").getAsLong())
+                        .isBetween(30_000L, 35_000L));
+    }
+
+    @Test
     void alarmOfAWaitingNodeEndsAsSoonAsItsDiskHasSpace() {
         troubles.startEmpty(n4);
         world.run(SECOND);

@@ -6,6 +6,7 @@ import static io.raftctl.sim.Workstation.text;
 
 import com.google.gson.JsonObject;
 import io.raftctl.sim.Downtime.Period;
+import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SimNode;
@@ -93,7 +94,7 @@ final class StoryCheck {
                         || longOnes.stream()
                                 .noneMatch(real -> real.lastTerm == term
                                         && real.leaders.isEmpty()
-                                        && isMeasurable(real)),
+                                        && isWitnessed(real)),
                 "The story blames the restart that ended an outage: %s",
                 change);
         Violation.unless(
@@ -125,11 +126,12 @@ final class StoryCheck {
                         || !told.isEmpty(),
                 "The story omits an outage: {%s}",
                 real);
-        boolean sharp = !downtime.wasSlow(real.from, real.to)
+        boolean sharp = (real.leaders.isEmpty() || !downtime.wasSlow(real.from, real.to))
                 && !told.isEmpty()
                 && real.leaders.stream().allMatch(downtime::hasJournal);
         if (real.isOver()) {
-            truth.judges("outage is explained", sharp && isMeasurable(real));
+            truth.judges("outage is explained", sharp && isIntact(real));
+            truth.judges("outage has a length", sharp && isMeasurable(real));
         }
         if (!sharp) {
             return;
@@ -150,7 +152,7 @@ final class StoryCheck {
                 "The story shortens an outage: %s for %s",
                 told,
                 real);
-        if (isMeasurable(real)) {
+        if (real.isOver() && isIntact(real)) {
             Violation.unless(
                     !objects(told.get(0), "began").isEmpty()
                             && !objects(told.get(told.size() - 1), "ended").isEmpty(),
@@ -175,7 +177,10 @@ final class StoryCheck {
         boolean slow = areClocksSteady()
                 ? downtime.wasSlow(time(told, "time"), time(told, "endTime"))
                 : downtime.wasSlow(0, Long.MAX_VALUE - 1);
-        if (!truth.judges("told outage is true", !slow)) {
+        boolean stall = factors(told, "began")
+                .allMatch(factor ->
+                        Set.of("behind", "disk_stalled", "silent").contains(text(factor, "kind")));
+        if (!truth.judges("told outage is true", !slow || !stall)) {
             return;
         }
         List<Period> real =
@@ -254,7 +259,23 @@ final class StoryCheck {
                                 && time(told, "endTime") >= real.from);
     }
 
+    /** Returns whether a node saw both ends of the outage, without a restart in between. */
     private boolean isMeasurable(Period real) {
+        ElectionResult election = real.election;
+        if (election == null || !real.leaders.isEmpty()) {
+            return isWitnessed(real);
+        }
+        return real.isOver()
+                && areClocksSteady()
+                && downtime.hasJournal(world.node(election.leader().node()))
+                && election.votes().stream()
+                        .map(voter -> world.node(voter.node()))
+                        .anyMatch(node -> real.witnesses.contains(node)
+                                && !real.down.contains(node)
+                                && downtime.hasJournal(node));
+    }
+
+    private boolean isWitnessed(Period real) {
         return real.isOver()
                 && isIntact(real)
                 && real.witnesses.stream().anyMatch(downtime::hasJournal);

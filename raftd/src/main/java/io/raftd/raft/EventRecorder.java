@@ -23,15 +23,35 @@ final class EventRecorder {
     /** When this replica last heard from a leader, started, or stepped down, in ns. */
     private long since;
 
+    /** When this replica last led, or heard a leader in a message that cannot be old. */
+    private @Nullable Long ledAt;
+
+    /** The messages that are read before this time may have waited during a pause. */
+    private long awakeAt;
+
     EventRecorder(Raft raft, long now) {
         this.raft = raft;
         this.since = now;
+        this.awakeAt = now;
+    }
+
+    /** Records the start of a turn, after a paused leader has checked its quorum. */
+    void advanced(boolean paused) {
+        if (paused) {
+            awakeAt = raft.now() + raft.settings().electionTimeout() / 4;
+        }
+        if (raft.role() instanceof Leader) {
+            ledAt = raft.now();
+        }
     }
 
     void heard(ReplicaId leader) {
         lastLeader = leader;
         gone = false;
         since = raft.now();
+        if (raft.now() - awakeAt >= 0) {
+            ledAt = raft.now();
+        }
     }
 
     /** Records that the last leader's process has exited. */
@@ -73,7 +93,8 @@ final class EventRecorder {
 
     /** Reports a new leader, which may be this replica. Null means that no leader is known. */
     void leaderChanged(@Nullable ReplicaId leader) {
-        raft.outbox().event(new Event.LeaderChanged(raft.term(), leader));
+        Long leaderlessMs = ledAt == null ? null : (Long) ((raft.now() - ledAt) / 1_000_000);
+        raft.outbox().event(new Event.LeaderChanged(raft.term(), leader, leaderlessMs));
         if (leader != null && quorumLostAt != null) {
             long lostMs = (raft.now() - quorumLostAt) / 1_000_000;
             raft.outbox().event(new Event.QuorumRegained(raft.term(), lostMs));

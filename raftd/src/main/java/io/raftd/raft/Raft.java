@@ -128,6 +128,7 @@ public final class Raft {
         if (paused) {
             checkQuorum();
         }
+        recorder.advanced(paused);
     }
 
     private void checkQuorum() {

@@ -102,7 +102,7 @@ class OutboxTest {
         outbox.send(message(1));
         outbox.grant(new Ready.ReadGrant(1, null));
         outbox.fetch(new Fetch(N1, 1, 1));
-        outbox.event(new Event.LeaderChanged(1, null));
+        outbox.event(new Event.LeaderChanged(1, null, null));
         assertThat(take(0)).isNotEqualTo(take(0));
         assertThat(take(0))
                 .isEqualTo(new Ready(

@@ -81,14 +81,14 @@ class EventJournalTest {
 
     @Test
     void recordsNumberOfEventsLostToWriteErrors() {
-        journal.accept(new Event.LeaderChanged(1, N1));
+        journal.accept(new Event.LeaderChanged(1, N1, null));
         write();
         server.journal.failing = true;
-        journal.accept(new Event.LeaderChanged(2, N2));
-        journal.accept(new Event.LeaderChanged(3, N2));
+        journal.accept(new Event.LeaderChanged(2, N2, null));
+        journal.accept(new Event.LeaderChanged(3, N2, null));
         write();
         server.journal.failing = false;
-        journal.accept(new Event.LeaderChanged(4, N2));
+        journal.accept(new Event.LeaderChanged(4, N2, null));
         write();
         assertThat(types()).containsExactly("leader_changed", "events_dropped", "leader_changed");
         assertThat(written().get(1).getFields(0).getNumber()).isEqualTo(2);
@@ -121,7 +121,7 @@ class EventJournalTest {
             journal.accept(cast(4, VoteReason.LEADER_ALIVE, true));
         }
         assertThat(server.writes).hasSize(3 * 11);
-        journal.accept(new Event.LeaderChanged(4, N2));
+        journal.accept(new Event.LeaderChanged(4, N2, null));
         journal.accept(new Event.ElectionTimeout(3, new LeaderContact(N2, 5, false), null));
         assertThat(server.writes).hasSize(3 * 11 + 2);
         write();
@@ -141,8 +141,8 @@ class EventJournalTest {
     @Test
     void pageStartsAfterCursorForThisNode() {
         EmbeddedChannel client = server.client();
-        journal.accept(new Event.LeaderChanged(1, N1));
-        journal.accept(new Event.LeaderChanged(2, N2));
+        journal.accept(new Event.LeaderChanged(1, N1, null));
+        journal.accept(new Event.LeaderChanged(2, N2, null));
         EventsPage page = ask(client, EventsRead.newBuilder()).getEvents();
         assertThat(page.getNode()).isEqualTo("n1");
         assertThat(page.getLastSeq()).isEqualTo(2);

@@ -111,11 +111,6 @@ final class AlignedJournals {
                 .flatMap(each -> each.all(e -> true).stream());
     }
 
-    boolean reportedQuorumBefore(NodeEvent e) {
-        JournalSpan span = spans.get(e.node());
-        return span != null && span.reportedQuorumBefore(e);
-    }
-
     boolean covers(String node, long timeMs) {
         JournalSpan span = spans.get(node);
         return span != null && span.covers(timeMs + ahead(node));

@@ -20,7 +20,7 @@ final class JournalSpan {
 
     private final List<NodeEvent> events;
     private final NavigableMap<Long, Long> followed = new TreeMap<>();
-    private final NavigableMap<Long, NodeEvent> starts = new TreeMap<>();
+
     private long memberSinceMs = Long.MAX_VALUE;
 
     /** Whether a voter and a learner have shared the node's id, from each time on. */
@@ -66,9 +66,7 @@ final class JournalSpan {
         if (e.is(EventType.CONFIG_CHANGED)) {
             sharesId.put(e.timeMs(), e.voters().contains(node) && e.learners().contains(node));
         }
-        if (e.is(EventType.STARTED)) {
-            starts.put(e.seq(), e);
-        }
+
         if ((e.is(EventType.LEADER_CHANGED) || e.is(EventType.LEADER_ELECTED))
                 && e.leader() != null) {
             followed.putIfAbsent(e.term(), e.timeMs());
@@ -89,15 +87,6 @@ final class JournalSpan {
         return memberSinceMs <= timeMs
                 && timeMs <= last().timeMs()
                 && (shared == null || !shared.getValue());
-    }
-
-    /**
-     * Returns whether the process that ran before this event would record {@code quorum_changed} as
-     * a leader. The releases that do so also name their feature level when they start.
-     */
-    boolean reportedQuorumBefore(NodeEvent e) {
-        Map.Entry<Long, NodeEvent> start = starts.lowerEntry(e.seq());
-        return start != null && start.getValue().namesFeatureLevel();
     }
 
     private NodeEvent last() {

@@ -12,15 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * When and how a leader was lost. Elections, outages and the dashboard all use this one date.
  *
- * <p>A leader is lost as soon as its own journal ends its leadership, a voter finds that its
- * process has exited, too few voters hear it, or those who promptly replace it stop hearing it. If
- * the journals show none of these, the date is unknown.
+ * <p>The nodes measure how long they had no leader, and the shortest measurement dates the loss.
+ * Without one, the date is when the leader recorded its end, or a voter found that its process had
+ * exited. Otherwise it is unknown.
  */
 final class LeaderLoss {
     /** A leader that wakes up steps down and records its pause within this time. */
@@ -34,6 +33,9 @@ final class LeaderLoss {
 
     /** The voters whose last contact may be an old message, which they read as they woke up. */
     private final Set<String> woken = new HashSet<>();
+
+    /** How long each node that knew this leader was without one, until it found the next. */
+    private final Map<String, Long> measured = new HashMap<>();
 
     private final AlignedJournals journals;
     private final @Nullable Election next;
@@ -54,7 +56,7 @@ final class LeaderLoss {
         this.next = next;
         this.voters = voters;
         this.journals = journals;
-        aliveMs = former.timeMs() - journals.ahead(former.leader());
+        aliveMs = electedMs();
         for (NodeEvent e : journals.events()) {
             if (!e.node().equals(former.leader())) {
                 readVoter(e);
@@ -62,8 +64,24 @@ final class LeaderLoss {
                 readLeader(e);
             }
         }
-        allowForPauses();
+
+        if (next != null) {
+            former.events()
+                    .all(LeaderLoss::findsLeader)
+                    .forEach(e -> readMeasurement(e.node(), next));
+        }
         dateMs = date();
+    }
+
+    private static boolean findsLeader(NodeEvent e) {
+        return e.is(EventType.LEADER_CHANGED) && e.leader() != null;
+    }
+
+    private void readMeasurement(String node, Election election) {
+        NodeEvent found = election.events().first(e -> e.node().equals(node) && findsLeader(e));
+        if (found != null && found.leaderlessMs() != null) {
+            measured.put(node, found.leaderlessMs());
+        }
     }
 
     private void readLeader(NodeEvent e) {
@@ -92,78 +110,81 @@ final class LeaderLoss {
         if (e.is(EventType.LEADER_CHANGED) && e.term() == former.term()) {
             Long mistakenMs = contacts.remove(e.node());
             goneMs = Objects.equals(goneMs, mistakenMs) ? null : goneMs;
-        } else if (misses
-                && silentMs != null
-                && e.timeMs() - silentMs
-                        >= former.timeMs() - journals.ahead(former.leader()) - WAKING_MS) {
+            woken.remove(e.node());
+        } else if (misses && silentMs != null && e.timeMs() - silentMs >= electedMs() - WAKING_MS) {
             contacts.put(e.node(), e.timeMs() - silentMs);
+            Long pausedMs = pauseBefore(e.node(), e.timeMs() - silentMs);
+            if (pausedMs != null) {
+                contacts.put(e.node(), Math.max(electedMs(), pausedMs));
+                woken.add(e.node());
+            }
             // A removed leader hands over as it leaves.
             boolean gone = e.isLeaderGone() || isRemoved() && e.isTransfer();
             goneMs = gone ? (Long) (e.timeMs() - silentMs) : goneMs;
         }
     }
 
+    private long electedMs() {
+        return former.timeMs() - journals.ahead(former.leader());
+    }
+
     /** Returns the date of the loss, or null if the journals do not decide it. */
     private @Nullable Long date() {
-        Long provenMs = earliestProof();
-        Long waitedMs = next == null ? null : next.waitedMs(each -> !isWithOlderLeader(each));
-        if (next == null
-                || waitedMs == null
-                || next.skipsLeaderSince(former)
-                || !isTransfer() && next.votes().stream().anyMatch(woken::contains)) {
-            return provenMs;
+        Long recordedMs = recordedMs();
+        Long ms = next == null || next.skipsLeaderSince(former) ? null : leaderlessMs(next);
+        if (next == null || ms == null) {
+            return recordedMs;
         }
-        long heardMs = next.timeMs() - waitedMs;
-        // A leader that is told to stop leads on while it hands over, unless that takes long.
-        long graceMs = isTransfer() ? WAKING_MS : 0;
-        return provenMs != null && provenMs + graceMs < heardMs ? provenMs : (Long) heardMs;
+        // A message can arrive long after its sender has stopped leading.
+        long heardMs = next.timeMs() - ms;
+        boolean handedOver = isTransfer() && end != null && "handed_over".equals(end.reason());
+        return recordedMs != null && !handedOver && recordedMs + WAKING_MS < heardMs
+                ? recordedMs
+                : (Long) heardMs;
     }
 
-    /** A voter that slept through this leader's term wakes up to its predecessor's messages. */
-    private boolean isWithOlderLeader(Election.Contact contact) {
-        if (former.leader().equals(contact.leader())) {
-            return false;
-        }
-        long readMs =
-                contact.source().happenedMs() - journals.ahead(contact.node()) - contact.silentMs();
-        return contact.source().term() == former.term() + 1
-                || pausesBefore(contact.node(), readMs).findAny().isPresent();
+    /** Returns the time without a leader. A short one is in the log, so all nodes show the same. */
+    private @Nullable Long leaderlessMs(Election election) {
+        Long measuredMs = measuredMs(election);
+        Long promptMs = election.waitedMs(this::isFresh);
+        boolean isLong = measuredMs != null
+                && measuredMs >= Outage.SHORTEST_MS
+                && measured.containsKey(election.leader());
+        return promptMs == null || isLong ? measuredMs : promptMs;
     }
 
-    /** Returns the earliest of the times by which the leader was certainly lost, or null. */
-    private @Nullable Long earliestProof() {
-        List<Long> times = new ArrayList<>();
-        if (end != null && !end.is(EventType.STARTED)) {
-            // A leader that hands over steps down only because its successor campaigns.
-            if (!mayHavePaused() && !(isTransfer() && "handed_over".equals(end.reason()))) {
-                long ownMs = Objects.requireNonNullElse(pausedAt(), end.timeMs());
-                times.add(afterLastContact(ownMs));
-                if (next != null && next.votes().contains(former.leader())) {
-                    // Its vote has aligned its clock, so any later contact was an old message.
-                    times.add(ownMs + AlignedJournals.SKEW_MS);
-                }
-            }
-        } else if (end != null && (!reports.isEmpty() || journals.reportedQuorumBefore(end))) {
-            // The leader crashed. A voter that it still heard from has noticed when.
-            List<String> silent = silentAt(Long.MAX_VALUE);
-            contacts.entrySet().stream()
-                    .filter(contact -> !silent.contains(contact.getKey()))
-                    .map(Map.Entry::getValue)
-                    .max(Long::compare)
-                    .ifPresent(times::add);
+    /**
+     * Returns the shortest time that a node had no leader. Returns null if none took part in the
+     * election, or if the leader is known to have gone on without them.
+     */
+    private @Nullable Long measuredMs(Election election) {
+        if (Collections.disjoint(measured.keySet(), election.votes())) {
+            return null;
         }
-        if (goneMs != null) {
-            times.add(afterLastContact(goneMs));
+        long ms = Collections.min(measured.values());
+        long ledMs = contacts.values().stream().reduce(0L, Math::max);
+        boolean outlived = !measured.containsKey(former.leader())
+                && (silentAt(Long.MAX_VALUE).containsAll(measured.keySet())
+                        || ledMs > election.timeMs() - ms + Outage.SHORTEST_MS);
+        return outlived ? null : (Long) ms;
+    }
+
+    /** Returns whether a voter's last message came from this leader, and had not waited. */
+    private boolean isFresh(Election.Contact contact) {
+        return former.leader().equals(contact.leader()) && !woken.contains(contact.node());
+    }
+
+    /** Returns when the leader recorded its end or was found to have exited, or null. */
+    private @Nullable Long recordedMs() {
+        if (end == null && next != null && contacts.isEmpty()) {
+            // A removed leader takes its journal along, and leaves as soon as that is committed.
+            return removedMs;
         }
-        contacts.values().stream()
-                .sorted()
-                .skip(voters.size() - Voters.majority(voters.size()))
-                .findFirst()
-                .ifPresent(times::add);
-        // A removed leader has taken its journal along, and left as soon as that was committed.
-        return times.stream()
-                .min(Long::compare)
-                .orElse(end == null && next != null && contacts.isEmpty() ? removedMs : null);
+        Long ms = end == null || end.is(EventType.STARTED) || mayHavePaused()
+                ? goneMs
+                : Objects.requireNonNullElse(pausedAt(), end.timeMs());
+        boolean aligned = next != null && next.votes().contains(former.leader());
+        return ms == null || aligned ? ms : (Long) afterLastContact(ms);
     }
 
     /**
@@ -178,56 +199,13 @@ final class LeaderLoss {
                         .reduce(leaderMs, Math::max);
     }
 
-    /**
-     * Moves each contact back to the start of a pause in which that message may have waited, unless
-     * a node that was awake, or the leader's journal, shows that it led after that pause.
-     */
-    private void allowForPauses() {
-        long electedMs = former.timeMs() - journals.ahead(former.leader());
-        Map<String, Fault> pauses = new HashMap<>();
-        contacts.forEach((voter, heardMs) ->
-                pausesBefore(voter, heardMs).forEach(pause -> pauses.put(voter, pause)));
-        long ledMs = contacts.entrySet().stream()
-                .filter(contact -> !pauses.containsKey(contact.getKey()))
-                .mapToLong(Map.Entry::getValue)
-                .reduce(end != null && end.is(EventType.STARTED) ? aliveMs : electedMs, Math::max);
-        pauses.forEach((voter, pause) -> {
-            if (Math.max(ledMs, lastChangeMs()) <= pause.toMs()) {
-                contacts.put(voter, Math.max(electedMs, pause.fromMs()));
-                woken.add(voter);
-            }
-        });
-    }
-
-    /** Returns the pauses in which a message that the node read at this time may have waited. */
-    private Stream<Fault> pausesBefore(String node, long readMs) {
-        return journals.faults(node, readMs - WAKING_MS, readMs).stream()
-                .filter(fault -> fault.kind() == Kind.PAUSED && fault.fromMs() < readMs);
-    }
-
-    /**
-     * Returns when a node last got a configuration that cannot have waited for it, or 0. The end of
-     * a change cannot if it took that node's answer to the beginning.
-     */
-    private long lastChangeMs() {
-        boolean needsAll = Voters.majority(voters.size()) == voters.size();
-        Map<String, Long> jointMs = new HashMap<>();
-        long lastMs = 0;
-        for (NodeEvent e : journals.events()) {
-            if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
-                long answeredMs = needsAll && voters.contains(e.node())
-                        ? jointMs.getOrDefault(e.node(), 0L)
-                        : 0;
-                if (pausesBefore(e.node(), e.timeMs())
-                        .allMatch(pause -> pause.toMs() <= answeredMs)) {
-                    lastMs = Math.max(lastMs, e.timeMs());
-                }
-                if (e.isJoint()) {
-                    jointMs.put(e.node(), e.timeMs());
-                }
-            }
-        }
-        return lastMs;
+    /** Returns the start of a pause from which the node had just woken at this time, or null. */
+    private @Nullable Long pauseBefore(String node, long timeMs) {
+        return journals.faults(node, timeMs - WAKING_MS, timeMs).stream()
+                .filter(fault -> fault.kind() == Kind.PAUSED && fault.fromMs() < timeMs)
+                .map(Fault::fromMs)
+                .findFirst()
+                .orElse(null);
     }
 
     /**
@@ -245,11 +223,7 @@ final class LeaderLoss {
     private @Nullable Long pausedAt() {
         return end == null || !end.is(EventType.STEPPED_DOWN)
                 ? null
-                : journals.faults(former.leader(), end.timeMs() - WAKING_MS, end.timeMs()).stream()
-                        .filter(fault -> fault.kind() == Kind.PAUSED)
-                        .map(Fault::fromMs)
-                        .findFirst()
-                        .orElse(null);
+                : pauseBefore(former.leader(), end.timeMs());
     }
 
     /** Returns whether the voters have taken the leader out of their configuration. */
@@ -304,7 +278,9 @@ final class LeaderLoss {
 
     /** Returns whether the leader's journal, or enough of the voters', shows the loss. */
     boolean isCertain() {
-        return isDated() || end != null;
+        return isDated()
+                || end != null
+                || voters.size() - contacts.size() < Voters.majority(voters.size());
     }
 
     /** Returns the voters that have lost contact with the leader. */

@@ -217,8 +217,10 @@ public record NodeEvent(
         return numberOr("to", 0) - firstDropped() + 1;
     }
 
-    boolean namesFeatureLevel() {
-        return number("maxFeatureLevel") != null;
+    /** Returns how long the node had no leader, by its monotonic clock. Older releases lack it. */
+    @Nullable
+    Long leaderlessMs() {
+        return number("leaderlessMs");
     }
 
     /** Returns the faults that a {@code quorum_changed} event lists. */

@@ -95,7 +95,6 @@ final class Succession {
         NodeEvent lost = former.events().ofLeader(EventType.QUORUM_LOST);
         return lost != null
                 && !journals.has(lost)
-                && !loss.isDated()
                 && (next == null || next.votes().contains(former.leader()));
     }
 

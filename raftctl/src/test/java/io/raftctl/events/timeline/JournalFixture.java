@@ -153,6 +153,11 @@ final class JournalFixture {
         return event(node, "leader_changed", term, "leader", leader);
     }
 
+    /** Records that a node has a leader again, after it has had none for {@code ms}. */
+    JournalFixture measures(String node, String leader, long term, long ms) {
+        return event(node, "leader_changed", term, "leader", leader, "leaderlessMs", ms);
+    }
+
     /** Records the bootstrap of a cluster of n1, n2 and n3. */
     JournalFixture bootstrap() {
         for (String node : List.of("n1", "n2", "n3")) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the stories of outages. Without {@code quorum_changed}, a journal is like one of 1.0.0. */
@@ -18,6 +18,10 @@ class OutageTest {
         return ElectionHistory.read(events).outages().stream()
                 .map(outage -> String.join(" | ", outage.story().values()))
                 .toList();
+    }
+
+    private static Stream<String> lengths(List<NodeEvent> events) {
+        return stories(events).stream().map(story -> story.substring(0, story.indexOf(" |")));
     }
 
     private JournalFixture leaderExits() {
@@ -87,7 +91,7 @@ class OutageTest {
 
         assertThat(stories(journals.all()))
                 .containsExactly(
-                        "20 s | n1 was cut off from n2 and n3 | n1 reached n3; n1 was elected");
+                        "19 s | n1 was cut off from n2 and n3 | n1 reached n3; n1 was elected");
         assertThat(ElectionHistory.read(journals.all()).changes())
                 .extracting(LeaderChange::why)
                 .endsWith("n1 reached n3");
@@ -224,7 +228,7 @@ class OutageTest {
         assertThat(stories(journals.all()))
                 .singleElement()
                 .asString()
-                .startsWith("13 s | n2 was paused; n3 was paused");
+                .startsWith("12 s | n2 was paused; n3 was paused");
     }
 
     @Test
@@ -285,25 +289,49 @@ class OutageTest {
                 .startsWith("unknown | n1 was down | n2 was down |");
     }
 
-    @ParameterizedTest
-    @CsvSource({"4, 12 s", ", unknown"})
-    void leaderThatCrashedBeforeItsFirstReportIsDatedByItsVoter(
-            @Nullable Integer maxFeatureLevel, String length) {
-        JournalFixture cluster = new JournalFixture()
-                .event("n1", "started", 0, "maxFeatureLevel", maxFeatureLevel)
-                .firstTerm()
-                .pause(1000)
-                .silence("n3", 1, "n1", 1000)
-                .pause(11_000)
-                .event("n1", "started", 1, "maxFeatureLevel", 4)
-                .campaigns("n3", 2, false)
-                .vote("n1", "n3", 2, null)
-                .wins("n3", 2, 3, "n3", "n1");
+    @Test
+    void silentCrashHasALengthOnlyIfAVoterMeasuredIt() {
+        journals.silence("n3", 1, "n1", 1000).pause(11_000).event("n1", "started", 1);
+        elect("n3", "n1");
+        assertThat(lengths(journals.all())).containsExactly("unknown");
+        journals.measures("n3", "n3", 2, 12_000);
+        assertThat(lengths(journals.all())).containsExactly("12 s");
+    }
 
-        assertThat(stories(cluster.all()))
-                .singleElement()
-                .asString()
-                .startsWith(length + " | n1 was down |");
+    @ParameterizedTest
+    @ValueSource(longs = {90_000, -90_000})
+    void shortestMeasurementCountsWhateverTheClocksDo(long byMs) {
+        journals.silence("n3", 1, "n1", 1000)
+                .pause(5000)
+                .skew("n3", byMs)
+                .event("n3", "clock_jumped", 1, "byMs", byMs)
+                .pause(6000);
+        elect("n2", "n3");
+        journals.measures("n2", "n2", 2, 300_000).measures("n3", "n2", 2, 12_000);
+        assertThat(lengths(journals.of("n2", "n3"))).containsExactly("12 s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void measurementOfAVoterThatWasCutOffEarlierDoesNotCount(String witness) {
+        reports(true, null, "silent", "n3").silence("n3", 1, "n1", 1000).pause(300_000);
+        journals.silence("n2", 1, "n1", 1000)
+                .pause(11_000)
+                .event("n1", "started", 1)
+                .event("n2", "started", 1);
+        elect("n2", "n3");
+        journals.measures("n3", "n2", 2, 312_000);
+        assertThat(lengths(journals.of(witness, "n3"))).containsExactly("unknown");
+    }
+
+    @Test
+    void removalOfTheLeaderDatesAnOutageThatNobodyMeasured() {
+        journals.event("n2", "config_changed", 1, "index", 9, "voters", List.of("n2"))
+                .pause(20_000)
+                .event("n2", "started", 1)
+                .campaigns("n2", 2, false)
+                .wins("n2", 2, 0, "n2");
+        assertThat(lengths(journals.of("n2"))).containsExactly("20 s");
     }
 
     @Test
@@ -393,7 +421,7 @@ class OutageTest {
         assertThat(stories(journals.all()))
                 .singleElement()
                 .asString()
-                .startsWith("11 s | n1 was paused");
+                .startsWith("12 s | n1 was paused");
     }
 
     @Test
@@ -514,6 +542,7 @@ class OutageTest {
                 .pause(1000);
         journals.silence("n2", 1, "n1", 1000).silence("n3", 1, "n1", 1000);
         elect("n2", "n3");
+        journals.measures("n2", "n2", 2, 12_000);
 
         assertThat(stories(journals.of("n2", "n3")))
                 .singleElement()
@@ -571,6 +600,7 @@ class OutageTest {
         reports(true, null, "silent", "n2").pause(1000).silence("n3", 1, "n1", 1000);
         journals.pause(11_000).event("n1", "started", 1);
         elect("n3", "n1");
+        journals.measures("n3", "n3", 2, 12_000);
         assertThat(stories(journals.all()))
                 .singleElement()
                 .asString()

@@ -86,8 +86,15 @@ public sealed interface Event {
      */
     record ElectionLearned(long term, long wallTimeMs, ElectionResult result) implements Event {}
 
-    /** The leader known to this node changed. {@code leader} is null if none is known. */
-    record LeaderChanged(long term, @Nullable ReplicaId leader) implements Event {}
+    /**
+     * The leader known to this node changed.
+     *
+     * @param leader null if none is known
+     * @param leaderlessMs how long ago the node last led or heard a leader, or null if it has not
+     *     since it started
+     */
+    record LeaderChanged(
+            long term, @Nullable ReplicaId leader, @Nullable Long leaderlessMs) implements Event {}
 
     /** The reason why a leader stepped down. */
     enum StepDownReason {

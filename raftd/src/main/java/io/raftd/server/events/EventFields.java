@@ -101,7 +101,9 @@ final class EventFields {
                     .result(e.result())
                     .put("electedMs", e.wallTimeMs());
         } else if (source instanceof Event.LeaderChanged e) {
-            return new EventFields(EventType.LEADER_CHANGED, e.term()).put("leader", e.leader());
+            return new EventFields(EventType.LEADER_CHANGED, e.term())
+                    .put("leader", e.leader())
+                    .put("leaderlessMs", e.leaderlessMs());
         } else if (source instanceof Event.SteppedDown e) {
             return new EventFields(EventType.STEPPED_DOWN, e.term())
                     .put("reason", lower(e.reason()))
