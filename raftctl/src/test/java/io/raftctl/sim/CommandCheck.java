@@ -89,7 +89,7 @@ final class CommandCheck {
                 changes + (truth.configurations().anyMatch(Configuration::isJoint) ? 1 : 0);
         boolean hadRoom = world.leader() != null && !isFull();
         List<Member> voters = truth.voters();
-        long fullLogs = truth.fullLogs();
+
         boolean tookWrites = ElectionInvariants.isMajority(
                 truth.committed(),
                 voter -> truth.answers(voter) && !truth.isLogFull(world.node(voter.node())));
@@ -112,9 +112,10 @@ final class CommandCheck {
                 result);
         Violation.unless(
                 result.exit() != 0 || order.holds().getAsBoolean(), "Exit 0 is false: %s", result);
-        // A log that fills meanwhile is a further failure, unless the voters have changed.
+        // A full disk stops its voter sooner or later, which a failed change has not caused.
         boolean overtaken = result.exit() != 0
-                && truth.fullLogs() > fullLogs
+                && voters.stream()
+                        .anyMatch(voter -> truth.machine(voter).files().space().isFull())
                 && truth.configurations().noneMatch(Configuration::isJoint)
                 && truth.voters().equals(voters);
         boolean changed = changes > changesBefore && !overtaken;
