@@ -79,7 +79,11 @@ final class LeaderLoss {
 
     private void readMeasurement(String node, Election election) {
         NodeEvent found = election.events().first(e -> e.node().equals(node) && findsLeader(e));
-        if (found != null && found.leaderlessMs() != null) {
+        // Behind a split, a leader and its followers may go on until after the election.
+        boolean ledOn = end != null
+                && "newer_term".equals(end.reason())
+                && !election.votes().contains(node);
+        if (!ledOn && found != null && found.leaderlessMs() != null) {
             measured.put(node, found.leaderlessMs());
         }
     }

@@ -606,4 +606,15 @@ class OutageTest {
                 .asString()
                 .startsWith("12 s | n1 was down |");
     }
+
+    @Test
+    void leaderThatLedOnBehindASplitHidesNoOutage() {
+        journals.silence("n2", 1, "n1", 8000);
+        elect("n2", "n3");
+        journals.measures("n2", "n2", 2, 8000)
+                .pause(2000)
+                .event("n1", "stepped_down", 1, "reason", "newer_term")
+                .measures("n1", "n2", 2, 100);
+        assertThat(lengths(journals.all())).containsExactly("8 s");
+    }
 }
