@@ -76,7 +76,8 @@ public final class Causes {
             case FAULT, PLAIN ->
                 sameNode && named
                         || LinkFindings.includes(cause, effect)
-                        || occupiesAddress(cause, effect);
+                        || occupiesAddress(cause, effect)
+                        || dialsOldAddress(cause, effect);
         };
     }
 
@@ -88,6 +89,17 @@ public final class Causes {
                 && joiner.code() == FindingCode.AUTOPILOT_BLOCKED
                 && address != null
                 && address.equals(joiner.evidence().get("address"));
+    }
+
+    /** Returns whether a link fails because a moved node has not learned its peer's address. */
+    private boolean dialsOldAddress(Finding move, Finding link) {
+        return move.code() == FindingCode.MOVED
+                && link.code() == FindingCode.NO_CONNECTION
+                && view.brokenLinks().stream()
+                        .filter(each -> each.misdirected()
+                                && move.nodes().contains(each.from().name()))
+                        .anyMatch(each -> link.nodes()
+                                .equals(List.of(each.from().name(), each.to().name())));
     }
 
     private boolean isMoveOfANamesake(Finding finding) {

@@ -243,4 +243,17 @@ class CausesTest {
                 .startsWith("n3, n4 and n5 are unreachable: connection refused")
                 .noneMatch(line -> line.contains("split"));
     }
+
+    @Test
+    void moveExplainsWhyItsNodeHasMissedTheMovesOfOthers() {
+        cut("1", "23", "connection refused");
+        nodes.get(0)
+                .setAddress("10.0.0.8:7001")
+                .setLeader("")
+                .getBrokenLinksBuilderList()
+                .forEach(link -> link.setAddress("10.0.0.9:7001"));
+        assertThat(causes(5))
+                .extracting(cause -> cause.root().code())
+                .containsExactly(FindingCode.MOVED);
+    }
 }
