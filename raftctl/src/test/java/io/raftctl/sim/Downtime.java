@@ -67,6 +67,9 @@ final class Downtime {
         @Nullable
         ElectionResult election;
 
+        /** Whether the leader stepped down right after it, too soon to record what ended it. */
+        boolean endsTerm;
+
         long length() {
             return to - from;
         }
@@ -91,6 +94,10 @@ final class Downtime {
                 if (open != null) {
                     open.election = elected.result();
                 }
+            } else if (event instanceof Event.SteppedDown && !periods.isEmpty()) {
+                Period last = periods.get(periods.size() - 1);
+                last.endsTerm |= last.isOver()
+                        && world.events().now() / MILLISECOND - last.to <= NOTICE_MS / 2;
             }
         });
     }

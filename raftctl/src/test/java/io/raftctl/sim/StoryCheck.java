@@ -155,7 +155,9 @@ final class StoryCheck {
         if (real.isOver() && isIntact(real)) {
             Violation.unless(
                     !objects(told.get(0), "began").isEmpty()
-                            && !objects(told.get(told.size() - 1), "ended").isEmpty(),
+                            && (real.endsTerm
+                                    || !objects(told.get(told.size() - 1), "ended")
+                                            .isEmpty()),
                     "The story lacks a beginning or an end: %s for %s",
                     told,
                     real);
