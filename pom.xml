@@ -65,12 +65,13 @@
     <!-- With -DskipChecks, the build makes only the programs. -->
     <skipChecks>false</skipChecks>
     <maven.test.skip>${skipChecks}</maven.test.skip>
+    <skipUnitTests>${maven.test.skip}</skipUnitTests>
     <!-- Where the suite "upgrade" keeps the builds of the earlier releases. -->
     <released>${maven.multiModuleProjectDirectory}/target/released</released>
     <!-- The tags of the proofs that are suites of their own. -->
     <long.proofs>etcd|gate|monitoring|mutants|packages|sizes|soak|upgrade</long.proofs>
-    <!-- mvn verify runs the unit tests (*Test) without the tag "slow", and the tests with real processes (*IT) that
-         have the tag "smoke". The suite "slow" runs the others. -->
+    <!-- mvn test runs the unit tests (*Test) without the tag "slow". mvn verify adds the tests with real processes
+         (*IT) that have the tag "smoke". The suite "slow" runs the others. -->
     <unit.tags>!(slow | ${long.proofs})</unit.tags>
     <process.tags>smoke &amp; !(${long.proofs})</process.tags>
     <!-- The profile "coverage" puts its agent here. -->
@@ -291,6 +292,7 @@
           <configuration>
             <forkCount>${test.forks}</forkCount>
             <groups>${unit.tags}</groups>
+            <skip>${skipUnitTests}</skip>
             <systemPropertyVariables>
               <test.sampled>${test.sampled}</test.sampled>
             </systemPropertyVariables>

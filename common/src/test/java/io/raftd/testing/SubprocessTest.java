@@ -1,5 +1,6 @@
 package io.raftd.testing;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SubprocessTest {
     private final Subprocess failing = Subprocess.of("sh", "-c", "cat; echo $WORD >&2; exit 3")
             .input("one\n")

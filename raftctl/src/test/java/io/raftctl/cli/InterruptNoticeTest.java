@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.Main;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a raftctl process reports on SIGINT while its write is unanswered. */
+@Tag("slow")
 class InterruptNoticeTest {
 
     @Test

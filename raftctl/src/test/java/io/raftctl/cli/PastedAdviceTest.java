@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import org.junit.jupiter.api.Tag;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a suggested command means the same in every shell that a user pastes it into. */
+@Tag("slow")
 class PastedAdviceTest {
     private static final String CHARACTERS = "aé07 '\"\\$`(){}[]*?~=%#!;&|-\t\n\r\033\u202e";
 

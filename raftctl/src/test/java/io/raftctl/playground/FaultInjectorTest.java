@@ -1,5 +1,6 @@
 package io.raftctl.playground;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code slow} and {@code heal}. Fake nodes answer the requests. An idle shell process is started
  * for each fake node, so that the playground sees the node as running.
  */
+@Tag("slow")
 class FaultInjectorTest {
     @TempDir
     private Path dir;

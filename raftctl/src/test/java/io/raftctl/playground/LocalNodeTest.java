@@ -1,5 +1,6 @@
 package io.raftctl.playground;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how a node of a local cluster is started, found and stopped. A shell script stands in for
  * raftd.
  */
+@Tag("slow")
 class LocalNodeTest {
     /** A script that reports readiness by creating a file, and then waits for SIGTERM. */
     private static final String RUNS_UNTIL_SIGTERM = """

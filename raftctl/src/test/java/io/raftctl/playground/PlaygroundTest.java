@@ -1,5 +1,6 @@
 package io.raftctl.playground;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a local cluster's startup failures and shutdown. An idle script stands in for raftd. */
+@Tag("slow")
 class PlaygroundTest {
     @TempDir
     private Path dir;

@@ -1,5 +1,6 @@
 package io.raftctl.process;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * signals even if that search hangs.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class GuardScriptTest {
     private static final String BLOCKING_GREP = """
             #!/bin/sh

@@ -1,5 +1,6 @@
 package io.raftctl.process;
 
+import org.junit.jupiter.api.Tag;
 import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests a host that has neither /proc nor setsid, as macOS. */
+@Tag("slow")
 class HostTest {
     private final Host host = new Host(Path.of("/no-proc"), "/no-tools");
 

@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.Main;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the snapshot verbs leave behind on SIGTERM. */
+@Tag("slow")
 class SignalTest {
     private static final SampleSnapshot SAMPLE =
             SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(120, 22_000));

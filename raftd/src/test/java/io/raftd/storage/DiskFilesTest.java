@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import org.junit.jupiter.api.Tag;
 import static io.raftd.storage.TestRecords.CLUSTER;
 import static io.raftd.storage.TestRecords.GENESIS;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests {@link DiskFiles} on a real file system: file operations, fsyncs, locks and permissions.
  */
+@Tag("slow")
 class DiskFilesTest {
     @TempDir
     private Path temp;
