@@ -131,8 +131,10 @@ class TidyTest {
     @Test
     void unitTestsThatStartProgramsAreLeftOutOfTheQuickRun() {
         assertThat(SOURCES.all().filter(source -> source.path().toString().endsWith("Test.java")))
-                .filteredOn(source -> source.lines().stream().anyMatch(line -> line.contains("Subprocess" + ".of(")))
-                .filteredOn(source -> source.lines().stream().noneMatch(line -> line.contains("@Tag(")))
+                .filteredOn(source -> source.lines().stream()
+                        .anyMatch(line -> line.contains("Subprocess" + ".of(")))
+                .filteredOn(
+                        source -> source.lines().stream().noneMatch(line -> line.contains("@Tag(")))
                 .extracting(Source::path)
                 .isEmpty();
     }

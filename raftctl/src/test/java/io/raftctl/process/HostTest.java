@@ -1,6 +1,5 @@
 package io.raftctl.process;
 
-import org.junit.jupiter.api.Tag;
 import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a host that has neither /proc nor setsid, as macOS. */

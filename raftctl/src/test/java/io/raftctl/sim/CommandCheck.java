@@ -12,6 +12,7 @@ import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
+import io.raftd.sim.files.FreeSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,7 +90,6 @@ final class CommandCheck {
                 changes + (truth.configurations().anyMatch(Configuration::isJoint) ? 1 : 0);
         boolean hadRoom = world.leader() != null && !isFull();
         List<Member> voters = truth.voters();
-
         boolean tookWrites = ElectionInvariants.isMajority(
                 truth.committed(),
                 voter -> truth.answers(voter) && !truth.isLogFull(world.node(voter.node())));
@@ -112,13 +112,10 @@ final class CommandCheck {
                 result);
         Violation.unless(
                 result.exit() != 0 || order.holds().getAsBoolean(), "Exit 0 is false: %s", result);
-        // A full disk stops its voter sooner or later, which a failed change has not caused.
-        boolean overtaken = result.exit() != 0
-                && voters.stream()
-                        .anyMatch(voter -> truth.machine(voter).files().space().isFull())
+        boolean changed = changes > changesBefore;
+        boolean keptVoters = result.exit() != 0
                 && truth.configurations().noneMatch(Configuration::isJoint)
                 && truth.voters().equals(voters);
-        boolean changed = changes > changesBefore && !overtaken;
         if (result.exit() == 0 && order.words().contains("can-stop")) {
             order.subject().kill();
             checkCommits(result);
@@ -127,7 +124,9 @@ final class CommandCheck {
                 || result.exit() == 0
                         && order.words().contains("transfer")
                         && result.json().get("changed").getAsBoolean()) {
-            if (changed || tookWrites) {
+            if (keptVoters) {
+                checkCommitsGivenSpace(voters, result);
+            } else if (changed || tookWrites) {
                 checkCommits(result);
             }
             Violation.unless(
@@ -146,6 +145,20 @@ final class CommandCheck {
             node.startIfDown();
         }
         return new FinishedProcess();
+    }
+
+    /** A full disk stops its voter sooner or later, which a failed change has not caused. */
+    private void checkCommitsGivenSpace(List<Member> voters, Object approved) {
+        List<FreeSpace> full = voters.stream()
+                .map(voter -> truth.machine(voter).files().space())
+                .filter(FreeSpace::isFull)
+                .toList();
+        full.forEach(space -> space.setFree(FreeSpace.AMPLE));
+        checkCommits(approved);
+        full.forEach(space -> space.setFree(0));
+        if (!full.isEmpty()) {
+            truth.troubles().changed();
+        }
     }
 
     private void checkCommits(Object approved) {

@@ -1,6 +1,5 @@
 package io.raftd.storage;
 
-import org.junit.jupiter.api.Tag;
 import static io.raftd.storage.TestRecords.CLUSTER;
 import static io.raftd.storage.TestRecords.GENESIS;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -45,6 +44,7 @@ import java.util.concurrent.FutureTask;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
