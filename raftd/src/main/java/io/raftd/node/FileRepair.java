@@ -104,6 +104,10 @@ final class FileRepair {
 
     private void rewritten(long first) {
         diskFull = first == 0;
+        if (!diskFull) {
+            // Whatever has hit the log may have hit the snapshot, on which a start now depends.
+            snapshots.doubt();
+        }
         intactFrom = Math.max(intactFrom, first);
         if (intactFrom > raft.handedOut() + 1) {
             abandoned = true;
@@ -165,6 +169,14 @@ final class FileRepair {
         return status;
     }
 
+    /** Works like {@link #status}, but also counts a damaged snapshot that cannot be replaced. */
+    LostFiles unsaved() {
+        String failure = snapshots.recentFailure();
+        return status.stage() == Stage.NONE && failure != null && snapshots.isNeededToStart()
+                ? new LostFiles(Stage.STUCK, "the snapshot is damaged; " + failure)
+                : status;
+    }
+
     /** Returns whether the node must neither send nor take the messages of Raft. */
     boolean isWithdrawn() {
         return abandoned || files.verdict().lacksDirectory();
@@ -193,6 +205,7 @@ final class FileRepair {
     /** Returns whether the node is writing something that its next start needs. */
     boolean isRepairing() {
         return status.stage() == Stage.REWRITING
+                || status.stage() == Stage.NONE && snapshots.isInDoubt()
                 || status.stage() == Stage.NONE
                         && snapshots.isNeededToStart()
                         && snapshots.recentFailure() == null;

@@ -238,8 +238,9 @@ public final class Node {
         return cluster != null && cluster.repair.isRepairing();
     }
 
+    /** Returns what the next start would lack. */
     public LostFiles lostFiles() {
-        return cluster == null ? LostFiles.NONE : cluster.repair.status();
+        return cluster == null ? LostFiles.NONE : cluster.repair.unsaved();
     }
 
     /** Sets the observer of all later turns. */

@@ -63,6 +63,9 @@ final class SnapshotCoordinator {
     private @Nullable View taking;
     private boolean verifying;
 
+    /** The snapshot that is to be verified although nobody waits for it. */
+    private @Nullable Snapshot doubted;
+
     /** Whether a snapshot is due, and waits for the end of a partly applied entry. */
     private boolean postponed;
 
@@ -140,6 +143,15 @@ final class SnapshotCoordinator {
     /** Returns whether the node's next start needs a snapshot that is yet to be written. */
     boolean isNeededToStart() {
         return damage.covers(raft.snapshot()) || neededToStart > Math.max(0, storedIndex());
+    }
+
+    /** Has the newest snapshot verified, and replaced if it is damaged. */
+    void doubt() {
+        doubted = raft.snapshot();
+    }
+
+    boolean isInDoubt() {
+        return doubted != null && doubted.equals(raft.snapshot()) && !damage.covers(doubted);
     }
 
     SnapshotDamage damage() {
@@ -333,7 +345,10 @@ final class SnapshotCoordinator {
      */
     private void verifyIfWanted() {
         Snapshot stored = raft.snapshot();
-        if (stored == null || verifying || taking != null || !waiting.anyAccepts(storedIndex())) {
+        if (stored == null
+                || verifying
+                || taking != null
+                || !isInDoubt() && !waiting.anyAccepts(storedIndex())) {
             return;
         }
         verifying = true;
@@ -344,6 +359,7 @@ final class SnapshotCoordinator {
                 },
                 intact -> {
                     verifying = false;
+                    doubted = intact.equals(doubted) ? null : doubted;
                     waiting.done(intact, turnAt);
                 },
                 failure -> {

@@ -17,6 +17,7 @@ import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.metrics.Histogram;
 import io.raftd.names.MemberState;
+import io.raftd.node.LostFiles;
 import io.raftd.node.Node;
 import io.raftd.node.NodeCondition;
 import io.raftd.node.NodeOptions;
@@ -635,5 +636,9 @@ final class Incarnation implements NodeHost {
         } else {
             planWake();
         }
+    }
+
+    LostFiles lostFiles() {
+        return node.lostFiles();
     }
 }

@@ -12,7 +12,9 @@ import io.raftd.node.LostFiles;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StateMachine.Result;
+import io.raftd.sim.files.Operation;
 import io.raftd.testing.TestRun;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,29 @@ class ReadDamageScenarioTest {
         assertThat(node.files().list("log")).hasSizeGreaterThan(1);
         node.files().list("log").forEach(name -> node.files().rot("log/" + name, 5000, false));
         assertThat(isLogIntact(cluster, node)).isFalse();
+        assertRepaired(cluster);
+    }
+
+    /** The snapshot is newer than the damage in the log, so the repair needs no other. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void repairDoesNotRelyOnADamagedSnapshot(boolean stuck) {
+        Scenario cluster = new Scenario(SimPlan.withShortTail(1, 1));
+        SimNode node = cluster.leader();
+        fill(cluster, 50, 3000);
+        node.offer(new Input.TakeSnapshot(Long.MAX_VALUE, new CapturedReply<>()));
+        cluster.run(SECOND);
+        node.files().rot("log/" + node.files().list("log").get(0), 5000, false);
+        node.files().rot("snapshots/" + node.files().list("snapshots").get(0), 5000, false);
+        node.files().faults().watch((operation, file) -> {
+            if (stuck && operation == Operation.WRITE && file.startsWith("snapshots/")) {
+                throw new IOException("Input/output error");
+            }
+        });
+        assertThat(isLogIntact(cluster, node)).isFalse();
+        cluster.run(2 * SECOND);
+        assertThat(requireNonNull(node.process()).lostFiles().isBeyondRepair()).isEqualTo(stuck);
+        node.files().faults().watch((operation, file) -> {});
         assertRepaired(cluster);
     }
 }

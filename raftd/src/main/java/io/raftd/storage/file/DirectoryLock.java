@@ -106,6 +106,7 @@ public final class DirectoryLock implements Closeable {
     }
 
     /** Locks the directory exclusively. Throws StorageFailure if another process has locked it. */
+    @SuppressWarnings("StreamResourceLeak") // The lock closes the directory.
     public static DirectoryLock exclusive(Path root) throws IOException {
         DirectoryLock lock = new DirectoryLock();
         try {

@@ -60,11 +60,12 @@ record LiveSegmentReader(FailStopFiles disk, Segment segment) {
         });
     }
 
-    void verifyAll() {
+    long verifyAll() {
         long next = segment.firstIndex();
         do {
             next = verify(next);
         } while (next < segment.nextIndex());
+        return next;
     }
 
     private <T> T scan(long from, Function<SegmentScanner, T> read) {

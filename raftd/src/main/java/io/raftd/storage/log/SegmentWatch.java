@@ -27,7 +27,7 @@ final class SegmentWatch {
     private final FailStopFiles disk;
     private final KnownFile file;
     private final List<Sample> samples = new ArrayList<>();
-    private @Nullable Runnable trial;
+    private @Nullable Supplier<?> trial;
     private @Nullable String loss;
     private boolean damaged;
     private int failures;
@@ -82,7 +82,7 @@ final class SegmentWatch {
             if (!samples.stream().allMatch(this::isThere)) {
                 loss = file.changed();
             } else if (trial != null) {
-                trial.run();
+                Object unused = trial.get();
             }
         } catch (StorageFailure unreadable) {
             loss = unreadable.advice().problem();
@@ -99,7 +99,7 @@ final class SegmentWatch {
             return found;
         } catch (StorageFailure unreadable) {
             trial = ++failures < MAX_FAILURES
-                    ? read::get
+                    ? read
                     : () -> {
                         throw unreadable;
                     };
@@ -108,7 +108,7 @@ final class SegmentWatch {
     }
 
     /** Has the next check try a read. */
-    void suspect(Runnable read) {
+    void suspect(Supplier<?> read) {
         trial = read;
     }
 
