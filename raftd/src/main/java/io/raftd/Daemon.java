@@ -293,7 +293,7 @@ final class Daemon {
 
     /** See {@link NodeAssembly#sample}. */
     NodeSample sample(DurationBuckets fsyncs) {
-        return assembly.sample(fsyncs);
+        return assembly.sample(fsyncs, listener.refusal() != null);
     }
 
     private void afterTurn() {

@@ -3,12 +3,14 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftctl.playground.LoopbackPorts;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,7 +49,16 @@ class CopyIT {
                         .exit())
                 .isZero();
         original.get("n1").start();
+        Path endpoints = staging.directory().resolve("endpoints.toml");
+        String metrics = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
+        copy.setExtraOptions(
+                List.of("--endpoints-file=" + endpoints, "--metrics-listen=" + metrics));
         copy.start();
+        await().atMost(ProcessCluster.BOUND)
+                .untilAsserted(() ->
+                        assertThat(endpoints).content().contains("[\"" + copy.address() + "\"]"));
+        assertThat(Subprocess.of("curl", "-s", "http://" + metrics + "/readyz").succeed())
+                .contains("it is a copy");
         assertThat(staging.ctl("kv", "put", "a", "stray").exit())
                 .isEqualTo(ErrorCode.MISMATCH.exit());
 

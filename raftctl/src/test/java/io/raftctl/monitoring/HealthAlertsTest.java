@@ -260,11 +260,8 @@ class HealthAlertsTest {
                                         .allMatch(peer -> peer.getPace().getStalledMs() > 0)),
                 new Checkpoint(16_384, checkpointDigest, 0),
                 new NodeTotals(
-                        0,
-                        0,
-                        new DurationBuckets(),
-                        new DurationBuckets(),
-                        RequestMeter.perType()));
+                        0, 0, new DurationBuckets(), new DurationBuckets(), RequestMeter.perType()),
+                false);
         MonitoringPages pages = new MonitoringPages(directory, Thread::new);
         pages.started(new NodeSampler(Runnable::run, () -> sample));
         return new Scrape(pages.build("/metrics", List.of()).body());

@@ -24,6 +24,7 @@ import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.trace.WriteTracer;
+import io.raftd.transport.PeerNetwork;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,7 @@ public final class NodeAssembly {
     private static final long CHECK_MS = 500;
 
     private final NodeHost host;
+    private final PeerNetwork network;
     private final DataDirectory storage;
     private final Executor background;
     private final RunningClock clock;
@@ -63,6 +65,7 @@ public final class NodeAssembly {
             StoredData stored, NodeSetup setup, NodeResources resources, NodeHost host) {
         RecoveredState recovered = stored.opened().recovered();
         this.host = host;
+        network = resources.network();
         storage = stored.opened().storage();
         background = resources.workers().background();
         memory = host.memory(0);
@@ -162,7 +165,7 @@ public final class NodeAssembly {
 
     /** Records the start, and begins the turns and the periodic checks. */
     public void start() {
-        housekeeping.observe(node.status());
+        housekeeping.observe(node.status(), network.isCopy());
         recorder.started(node.status(), host.nanoTime(), host.wallTimeMs());
         host.requestTurn();
         host.schedule(this::check, CHECK_MS);
@@ -172,7 +175,7 @@ public final class NodeAssembly {
         // With long heartbeats, the turns alone would look like pauses.
         clock.advance(host.nanoTime());
         NodeStatus status = node.status();
-        housekeeping.observe(status);
+        housekeeping.observe(status, network.isCopy());
         grace.observe(status.log(), status.machine().size());
         tracer.tick();
         requests.activity().sample();
@@ -228,7 +231,7 @@ public final class NodeAssembly {
     /**
      * Returns the status and the counters for monitoring. The owner of the files times the fsyncs.
      */
-    public NodeSample sample(DurationBuckets fsyncs) {
+    public NodeSample sample(DurationBuckets fsyncs, boolean refusesClients) {
         return new NodeSample(
                 report.status(),
                 node.condition(),
@@ -238,7 +241,8 @@ public final class NodeAssembly {
                         recorder.journal().droppedTotal(),
                         fsyncs,
                         commits,
-                        requests.meters()));
+                        requests.meters()),
+                refusesClients);
     }
 
     public Node node() {

@@ -193,7 +193,7 @@ public record DaemonConfig(
                         options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values())),
                         path(options, Setting.LOG_FILE)),
                 new Markers(path(options, Setting.PID_FILE), path(options, Setting.READY_FILE)),
-                housekeeping(options, seeds),
+                housekeeping(options, listen, seeds),
                 faultInjection(options, listen),
                 options.isOn(Setting.ETCD),
                 TlsConfig.of(options, id, advertise));
@@ -340,14 +340,19 @@ public record DaemonConfig(
         return on;
     }
 
-    private static Housekeeping.Options housekeeping(SettingValues options, Seeds seeds) {
+    private static Housekeeping.Options housekeeping(
+            SettingValues options, Endpoint listen, Seeds seeds) {
         Path file = path(options, Setting.ENDPOINTS_FILE);
         return new Housekeeping.Options(
                 data(options),
                 options.backupInterval(),
                 file == null
                         ? null
-                        : new EndpointsFile(file, seeds.addresses(), TlsConfig.paths(options)));
+                        : new EndpointsFile(
+                                file,
+                                listen.toString(),
+                                seeds.addresses(),
+                                TlsConfig.paths(options)));
     }
 
     private static @Nullable Endpoint metrics(SettingValues options, Endpoint listen) {

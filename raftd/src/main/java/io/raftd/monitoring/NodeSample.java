@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * takes the sample.
  */
 public record NodeSample(
-        Status status, NodeCondition condition, Checkpoint checkpoint, NodeTotals totals) {
+        Status status,
+        NodeCondition condition,
+        Checkpoint checkpoint,
+        NodeTotals totals,
+        boolean refusesClients) {
     boolean leads() {
         return NodeRole.LEADER.is(status.getRole());
     }
@@ -24,6 +28,9 @@ public record NodeSample(
     /** Returns why clients should avoid this node, or null if the node is ready to serve them. */
     @Nullable
     String notReady() {
+        if (refusesClients) {
+            return "it is a copy, or another cluster counts it as a member";
+        }
         if (status.getAlarmsList().contains(AlarmCode.DIRECTORY_LOST.word())) {
             return "the data directory is lost";
         }

@@ -174,8 +174,13 @@ public final class Listener {
                 .addLast(rejectHandler);
     }
 
+    /** Returns why clients that name no cluster are refused, or null. */
+    public @Nullable String refusal() {
+        return links.refusal() == null ? claim.refusal() : links.refusal();
+    }
+
     private @Nullable String admitHttpClient(Channel accepted, Credentials caller) {
-        String claimed = links.refusal() == null ? claim.refusal() : links.refusal();
+        String claimed = refusal();
         return claimed != null
                 ? claimed
                 : admitClient(accepted, admission.connections().account(caller), false);

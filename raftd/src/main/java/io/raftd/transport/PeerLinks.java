@@ -486,6 +486,11 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     }
 
     @Override
+    public boolean isCopy() {
+        return refusal != null;
+    }
+
+    @Override
     public boolean isClaimed() {
         return refusal != null || claimed.getAsBoolean();
     }

@@ -30,4 +30,9 @@ public interface PeerNetwork extends Transport {
 
     /** Returns the connected nodes that have no cluster. */
     List<Joiner> waitingToJoin();
+
+    /** Returns whether this node has found that it is a copy of one that runs elsewhere. */
+    default boolean isCopy() {
+        return false;
+    }
 }

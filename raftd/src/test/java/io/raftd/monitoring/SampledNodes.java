@@ -38,10 +38,7 @@ final class SampledNodes {
                 new NodeCondition(17, caughtUp, 0, false, false),
                 Checkpoint.NONE,
                 new NodeTotals(
-                        0,
-                        0,
-                        new DurationBuckets(),
-                        new DurationBuckets(),
-                        RequestMeter.perType()));
+                        0, 0, new DurationBuckets(), new DurationBuckets(), RequestMeter.perType()),
+                false);
     }
 }

@@ -18,18 +18,20 @@ import java.util.stream.Stream;
  * @param seeds the addresses to list until the node knows the members
  * @param tls the paths of the TLS files for raftctl. Each key of the map is the name of a setting.
  */
-public record EndpointsFile(Path path, List<String> seeds, Map<String, Path> tls) {
+public record EndpointsFile(Path path, String listen, List<String> seeds, Map<String, Path> tls) {
     /**
      * Returns the content of the file. The node's own address comes first, because {@code raftctl
-     * health --local} checks only the first address.
+     * health --local} checks only the first address. A copy of a node lists only itself, because
+     * all other addresses are those of the original.
      */
-    String text(NodeStatus status) {
+    String text(NodeStatus status, boolean isCopy) {
         Configuration members = status.membership().configuration();
         Stream<String> others =
                 members == null ? seeds.stream() : members.members().stream().map(Member::address);
         StringBuilder text = new StringBuilder("# raftd writes this file for raftctl.\n");
-        text.append(Stream.concat(Stream.of(status.address()), others)
-                .distinct()
+        Stream<String> all =
+                isCopy ? Stream.of(listen) : Stream.concat(Stream.of(status.address()), others);
+        text.append(all.distinct()
                 .map(EndpointsFile::quote)
                 .collect(Collectors.joining(", ", "endpoints = [", "]\n")));
         tls.forEach((key, file) -> text.append(key + " = " + quote(file.toString()) + "\n"));

@@ -77,9 +77,9 @@ public final class Housekeeping {
     }
 
     /** Updates the endpoints file if the members have changed. */
-    public void observe(NodeStatus status) {
+    public void observe(NodeStatus status, boolean isCopy) {
         if (endpoints != null && options.endpoints != null) {
-            endpoints.set(options.endpoints.text(status));
+            endpoints.set(options.endpoints.text(status, isCopy));
         }
     }
 
