@@ -15,6 +15,7 @@ import io.raftctl.offline.StoppedNode;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
@@ -202,9 +203,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         while (follow) {
             globals().pause(INTERVAL);
             if (source.namesNode()) {
-                printNews(log, rows);
+                printNews(log, rows, status);
             } else {
-                failover.read(current -> printNews(current, rows));
+                failover.read(current -> printNews(current, rows, status));
             }
             rows.flush();
             sayHowToRecordCallers(rows, status);
@@ -256,8 +257,16 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
      * Prints the entries that were committed since the last call, and returns whether there were
      * any.
      */
-    private boolean printNews(RemoteLog log, Rows rows) {
+    private boolean printNews(RemoteLog log, Rows rows, Status atFirst) {
         LogStatsResult stats = log.stats();
+        if (!atFirst.getCluster().isEmpty()
+                && !log.status().getCluster().equals(atFirst.getCluster())) {
+            throw new Failure(
+                            ErrorCode.MISMATCH,
+                            log.node() + " no longer belongs to cluster "
+                                    + Uuids.uuid(atFirst.getCluster()))
+                    .withNext(Step.run("status"));
+        }
         long first = rows.next;
         if (first < stats.getFirstIndex()) {
             older = new ClusterLog(globals(), log.probe(), List.of(log.node()));

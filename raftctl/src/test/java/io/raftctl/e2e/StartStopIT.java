@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.cluster.TestHost;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.testing.Ended;
 import java.io.IOException;
@@ -261,5 +262,15 @@ class StartStopIT extends ScriptedNode {
             assertThat(ended.err().lines()).hasSize(2).allMatch(line -> line.startsWith("<3>"));
         }
         assertThat(run(journal + "raftd --bogus 2>&1").out()).startsWith("raftd: ");
+    }
+
+    @Test
+    @Tag("gate")
+    void followedLogEndsWhenAnotherClusterAnswers() {
+        succeed(start + " && raftctl wait leader");
+        Ended followed = run("timeout 50 raftctl log show --follow >entries &"
+                + " until [ -s entries ]; do sleep 0.1; done; " + STOP + "; rm -r n1; " + start
+                + "; wait $!");
+        assertThat(followed.exit()).as(followed.err()).isEqualTo(ErrorCode.MISMATCH.exit());
     }
 }
