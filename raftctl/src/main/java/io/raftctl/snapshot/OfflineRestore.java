@@ -80,7 +80,7 @@ final class OfflineRestore {
      */
     private static String bumpAdvice(Arguments args) {
         return args.bump == NewCluster.DEFAULT_BUMP
-                ? "Restored or recovered before? Use --bump-revision, or lock tokens may repeat"
+                ? RestoreDocument.BUMP_WARNING
                 : "Revisions jump by " + args.bump + "; use a larger --bump-revision next time";
     }
 

@@ -144,6 +144,10 @@ final class OnlineRestore {
                     Request.newBuilder().setRestoring(event),
                     Restore.Commit.newBuilder(),
                     failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
+            if (plan.jumpTo() != null && !globals.format().isJson()) {
+                progress.close();
+                globals.say(RestoreDocument.BUMP_WARNING);
+            }
             if (watched) {
                 steps.stepPast(revision);
             }

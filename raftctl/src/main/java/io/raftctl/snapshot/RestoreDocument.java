@@ -30,6 +30,9 @@ record RestoreDocument(
         @Nullable Long jumpTo,
         @Nullable Long revision)
         implements Document {
+    static final String BUMP_WARNING =
+            "Restored or recovered before? Use --bump-revision, or lock tokens may repeat";
+
     @Override
     public void text(TextPage page) {
         if (revision == null) {
@@ -53,7 +56,8 @@ record RestoreDocument(
                     + contents.clusterId().substring(0, 8));
         }
         if (jumpTo != null) {
-            lines.add("The revision jumps to " + jumpTo + ", so that no lock token repeats");
+            lines.add("The revision jumps to " + jumpTo);
+            lines.add(BUMP_WARNING);
         }
         lines.addAll(accounts.lines());
         return lines;

@@ -73,7 +73,7 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo("Restored 3 keys from " + file + "\n");
-        assertThat(result.err()).isEmpty();
+        assertThat(result.err()).isEqualTo(RestoreDocument.BUMP_WARNING + "\n");
         assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "advance", "commit");
         assertThat(store.keys).isSorted().hasSize(3);
     }
