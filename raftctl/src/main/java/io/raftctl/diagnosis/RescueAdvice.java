@@ -82,7 +82,7 @@ record RescueAdvice(ClusterView view) {
         String id = node.name();
         Step resume = Step.note(
                 node.hasLostDirectory()
-                        ? "To stop " + id + ", raftd stop needs --force."
+                        ? "If its files were only moved out of the directory, put them in again."
                         : id + " keeps trying, and succeeds once that cause is gone.");
         NodeView leader = view.leaderNode();
         if (leader != null && !isQuorumLost() && new MemberAdvice(view).canChange()) {

@@ -20,6 +20,7 @@ import io.raftd.storage.offline.DirectoryReset;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.offline.StartPreview;
+import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -166,6 +167,18 @@ final class RecoverApply implements AutoCloseable {
                         "cannot move the old data: " + backup() + " exists",
                         "rename it to " + reset.folder() + ".1, then run this command again");
             }
+            checkSpace();
+        }
+    }
+
+    private void checkSpace() throws IOException {
+        long needed = reset.bytesToCopy();
+        if (needed > files.freeBytes()) {
+            throw new DirectoryException(
+                    ErrorCode.REFUSED,
+                    dataDir + " has no space for " + Phrases.size(needed)
+                            + " of old data from other disks",
+                    "free that much, or copy it to a larger disk with cp -aL, and use the copy");
         }
     }
 

@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import io.raftd.cluster.TestHost;
 import io.raftd.cluster.Volume;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.testing.Subprocess;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +114,42 @@ class SmallDiskIT {
         }
         keys.write(80);
         keys.check();
+    }
+
+    @Tag("gate")
+    @Test
+    void fullSecondDiskIsNoQuota() throws Exception {
+        TestHost.needsMounts();
+        Path data = cluster.directory().resolve("data");
+        volumes.add(Volume.tmpfs(data.resolve("snapshots"), MIB));
+        try (DiskFiles files = DiskFiles.open(data, ns -> {})) {
+            files.create("snapshots/large");
+            assertThatIOException()
+                    .isThrownBy(
+                            () -> files.write("snapshots/large", 0, ByteBuffer.allocate(2 << 20)));
+            assertThat(files.freeBytes()).isGreaterThan(16 * MIB);
+        }
+    }
+
+    @Tag("gate")
+    @Test
+    void recoveryWithoutSpaceForTheLogOfAnotherDiskChangesNothing() throws Exception {
+        start(2, 2, 100, false);
+        cluster.nodes().forEach(id -> cluster.get(id).stop());
+        Path data = cluster.get("n1").data();
+        Path log = cluster.directory().resolve("log");
+        Subprocess.of("mv", data + "/log", log.toString()).succeed();
+        Files.createSymbolicLink(data.resolve("log"), log);
+        Path survey = Files.writeString(
+                cluster.directory().resolve("survey"),
+                cluster.succeed("recover", "survey", "--data-dir=" + data).out());
+        String plan = cluster.directory().resolve("plan").toString();
+        cluster.succeed("recover", "plan", survey.toString(), "--plan", plan);
+        volumes.get(0).fill();
+        assertThat(cluster.ctl("recover", "apply", plan, "--data-dir=" + data, "--yes")
+                        .err())
+                .contains("of old data from other disks");
+        assertThat(data.resolve("hardstate")).exists();
     }
 
     private long size(String files) {

@@ -3,6 +3,7 @@ package io.raftd.storage;
 import static io.raftd.storage.TestRecords.CLUSTER;
 import static io.raftd.storage.TestRecords.GENESIS;
 import static io.raftd.storage.TestRecords.last;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -261,7 +262,7 @@ class ArchiveTest {
         for (Retention kept : List.of(Retention.NONE, new Retention(Duration.ofDays(1), 1 << 20))) {
             Archive apart = new ArchiveDirectory(files, kept, new DiskSurvey(), () -> false);
             apart.prune(0);
-            assertThat(apart.usage().mountedApart())
+            assertThat(requireNonNull(apart.usage()).mountedApart())
                     .isEqualTo(kept.isOn() && !mounted.equals("history"));
         }
     }

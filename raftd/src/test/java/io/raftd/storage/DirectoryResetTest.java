@@ -9,11 +9,15 @@ import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.offline.DirectoryReset;
 import io.raftd.storage.offline.RestoredCluster;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -113,5 +117,14 @@ class DirectoryResetTest {
         assertThat(opened.recovered().cluster()).isEqualTo(chosen ? FRESH : null);
         assertThat(opened.restore(new ChecksumMachine()))
                 .isEqualTo(ChecksumMachine.of(chosen ? survivor.log : List.of()));
+    }
+
+    @Test
+    void directoryWithOldDataMayHaveOtherFiles(@TempDir Path directory) throws IOException {
+        Files.createFile(directory.resolve("plan"));
+        Path old = Files.createDirectory(directory.resolve(OLD));
+        assertThat(DirectoryLayout.foreign(directory)).containsExactly("plan");
+        Files.createFile(old.resolve(Identity.FILE));
+        assertThat(DirectoryLayout.foreign(directory)).isEmpty();
     }
 }

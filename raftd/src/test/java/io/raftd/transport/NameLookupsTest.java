@@ -26,9 +26,9 @@ class NameLookupsTest {
             throw new UnknownHostException(host);
         }
         return new InetAddress[] {
-            InetAddress.getByName("127.0.0.1"),
-            InetAddress.getByName("::1"),
-            InetAddress.getByName("127.0.0.2")
+            InetAddress.getAllByName("127.0.0.1")[0],
+            InetAddress.getAllByName("::1")[0],
+            InetAddress.getAllByName("127.0.0.2")[0]
         };
     });
 

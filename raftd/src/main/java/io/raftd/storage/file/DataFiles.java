@@ -123,6 +123,9 @@ public interface DataFiles extends Closeable {
     /** Returns the usable free space of the disk in bytes. */
     long freeBytes() throws IOException;
 
+    /** Notes that the free space is too little. If it is only an estimate, that expires soon. */
+    default void needsMoreSpace() {}
+
     /** Returns whether existing bytes of a file can still be overwritten when the disk is full. */
     default boolean reservesRoom() {
         return true;

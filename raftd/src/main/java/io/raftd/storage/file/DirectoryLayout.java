@@ -113,8 +113,8 @@ public final class DirectoryLayout {
 
     /**
      * Returns the files that raftd did not create. Such files suggest that the directory was chosen
-     * by mistake. Returns an empty list if the directory has an identity file, because a node
-     * already uses such a directory.
+     * by mistake. Returns an empty list if the directory has an identity file, also among its old
+     * data, because a node already uses such a directory.
      */
     public static List<String> foreign(Path directory) throws IOException {
         if (!Files.exists(directory)) {
@@ -122,6 +122,9 @@ public final class DirectoryLayout {
         }
         List<String> names = names(directory);
         return names.contains(IDENTITY)
+                        || names.stream()
+                                .anyMatch(name -> name.startsWith(OLD)
+                                        && Files.exists(directory.resolve(name).resolve(IDENTITY)))
                 ? List.of()
                 : names.stream()
                         .filter(name -> !isOwn(name) && !name.startsWith(OLD))

@@ -226,6 +226,11 @@ public final class DiskFiles implements DataFiles {
     }
 
     @Override
+    public void needsMoreSpace() {
+        quota.needsMore();
+    }
+
+    @Override
     public void fence(boolean on) {
         fenced.set(on);
     }
@@ -302,15 +307,15 @@ public final class DiskFiles implements DataFiles {
         try {
             action.run();
         } catch (IOException e) {
-            throw isFull(e, bytes) ? new NoSpaceException(file, e) : e;
+            throw isFull(e, file, bytes) ? new NoSpaceException(file, e) : e;
         }
     }
 
-    private boolean isFull(IOException failure, int bytes) {
+    private boolean isFull(IOException failure, String file, int bytes) {
         boolean refused = FileProblem.isDiskFull(failure);
         try {
             long free = store.getUsableSpace();
-            if (refused) {
+            if (refused && !isMountedApart(file.split("/", 2)[0], "")) {
                 quota.refused(free - bytes);
             }
             return refused || free < bytes;

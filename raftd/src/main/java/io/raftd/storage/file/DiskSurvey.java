@@ -70,6 +70,9 @@ public final class DiskSurvey {
             DiskPlan.Usage used = pass.usage();
             DiskPlan made = new DiskPlan(
                     Math.max(0, files.freeBytes()), used, Math.max(stateBytes, incomingBytes));
+            if (made.freeBytes() <= made.neededBytes() + made.spareBytes()) {
+                files.needsMoreSpace();
+            }
             complete = pass.found;
             plan = made;
             return made;

@@ -20,7 +20,7 @@ final class HiddenQuota {
     /** Only a write can show that the limit was raised, so an estimate expires. */
     private static final long VALID = Duration.ofHours(1).toNanos();
 
-    private static final long VALID_WHILE_FULL = Duration.ofSeconds(10).toNanos();
+    private static final long VALID_WHILE_SHORT = Duration.ofSeconds(10).toNanos();
     private static final long MEASURE_EVERY = Duration.ofSeconds(1).toNanos();
 
     private final Path root;
@@ -28,7 +28,6 @@ final class HiddenQuota {
     private long limit = NONE;
     private long used;
     private long refusedAt;
-    private long hadSpaceAt;
     private long measureAt;
 
     /** {@code clock} is monotonic, in ns. */
@@ -41,9 +40,15 @@ final class HiddenQuota {
     synchronized void refused(long reportedFree) {
         if (reportedFree > NEARLY_FULL) {
             refusedAt = clock.getAsLong();
-            hadSpaceAt = refusedAt;
             measure(refusedAt);
             limit = used;
+        }
+    }
+
+    /** Notes that the node needs more space than it has, and so should try the limit again. */
+    synchronized void needsMore() {
+        if (clock.getAsLong() - refusedAt > VALID_WHILE_SHORT) {
+            limit = NONE;
         }
     }
 
@@ -64,10 +69,7 @@ final class HiddenQuota {
         if (now - measureAt >= 0) {
             measure(now);
         }
-        if (limit - used > NEARLY_FULL) {
-            hadSpaceAt = now;
-        }
-        if (now - refusedAt > VALID || now - hadSpaceAt > VALID_WHILE_FULL) {
+        if (now - refusedAt > VALID) {
             limit = NONE;
             return NONE;
         }

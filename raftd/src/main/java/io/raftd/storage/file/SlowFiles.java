@@ -60,6 +60,11 @@ public record SlowFiles(DataFiles files, AtomicLong delayMs, LongConsumer fsynce
     }
 
     @Override
+    public void needsMoreSpace() {
+        files.needsMoreSpace();
+    }
+
+    @Override
     public void fence(boolean on) {
         files.fence(on);
     }

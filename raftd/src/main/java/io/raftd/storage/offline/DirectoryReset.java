@@ -31,6 +31,19 @@ public record DirectoryReset(DataFiles files, String folder) {
         return files.list(folder).contains(Identity.FILE);
     }
 
+    /** Returns the size of the files that must be copied, because they are on another disk. */
+    public long bytesToCopy() throws IOException {
+        long bytes = 0;
+        for (String from : DirectoryLayout.FOLDERS) {
+            if (files.isMountedApart(from, folder)) {
+                for (String name : files.list(from)) {
+                    bytes += files.size(from + "/" + name);
+                }
+            }
+        }
+        return bytes;
+    }
+
     /**
      * Leaves the directory without a node's data. Unless the reset {@link #isUnfinished}, the
      * folder must be missing or empty.

@@ -41,9 +41,14 @@ class HiddenQuotaTest {
     }
 
     @Test
-    void nodeThatStaysFullFindsARaisedQuota() {
+    void nodeThatNeedsMoreFindsARaisedQuota() throws IOException {
         quota.refused(1000 * MIB);
+        Files.delete(old);
+        quota.freed();
+        quota.needsMore();
+        assertThat(quota.freeBytes()).isEqualTo(100 * MIB);
         now += Duration.ofSeconds(11).toNanos();
+        quota.needsMore();
         assertThat(quota.freeBytes()).isEqualTo(Long.MAX_VALUE);
     }
 
