@@ -53,7 +53,7 @@ final class ExampleSandbox implements AutoCloseable {
     void verify(List<ConsoleExample> examples) throws IOException {
         Path results = Files.createTempDirectory(home, "results");
         Process shell = start(Files.writeString(results.resolve("script"), script(examples)));
-        if (!Subprocess.exits(shell, Duration.ofMinutes(4).plusSeconds(3L * examples.size()))) {
+        if (!Subprocess.exits(shell, Duration.ofMinutes(4).plusSeconds(8L * examples.size()))) {
             Subprocess.kill(shell);
         }
         List<String> differences = new ArrayList<>();

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * page's examples, and then the procedures that it gives in words.
  */
 @Tag("gate")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class InstalledRecoveryIT {
     private static final Path FILES = Sources.ROOT.resolve("raftctl/src/test/resources/recovery");
 
