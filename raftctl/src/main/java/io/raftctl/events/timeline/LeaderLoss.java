@@ -166,11 +166,29 @@ final class LeaderLoss {
             return null;
         }
         long ms = Collections.min(measured.values());
-        long ledMs = contacts.values().stream().reduce(0L, Math::max);
+        long ledMs = contacts.values().stream().reduce(followedMs(), Math::max);
         boolean outlived = !measured.containsKey(former.leader())
                 && (silentAt(Long.MAX_VALUE).containsAll(measured.keySet())
                         || ledMs > election.timeMs() - ms + Outage.SHORTEST_MS);
         return outlived ? null : (Long) ms;
+    }
+
+    /** Returns when a voter was last stopped while it still followed this leader, or 0. */
+    private long followedMs() {
+        Set<String> following = new HashSet<>();
+        long lastMs = 0;
+        for (NodeEvent e : journals.events()) {
+            if (findsLeader(e) && e.term() == former.term() && voters.contains(e.node())) {
+                following.add(e.node());
+            } else if (e.is(EventType.LEADER_CHANGED) || e.is(EventType.STARTED)) {
+                following.remove(e.node());
+            } else if (e.is(EventType.STOPPING)
+                    && following.contains(e.node())
+                    && pauseBefore(e.node(), e.timeMs()) == null) {
+                lastMs = Math.max(lastMs, e.timeMs());
+            }
+        }
+        return lastMs;
     }
 
     /** Returns whether a voter's last message came from this leader, and had not waited. */

@@ -324,6 +324,19 @@ class OutageTest {
         assertThat(lengths(journals.of(witness, "n3"))).containsExactly("unknown");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void voterThatFollowedUntilItStoppedRefutesALongerMeasurement(boolean followed) {
+        journals.silence("n3", 1, "n1", 1000);
+        if (!followed) {
+            journals.event("n2", "started", 1);
+        }
+        journals.pause(30_000).event("n2", "stopping", 1).pause(9000).event("n2", "started", 1);
+        elect("n2", "n3");
+        journals.measures("n3", "n2", 2, 40_000);
+        assertThat(lengths(journals.of("n2", "n3"))).containsExactly(followed ? "unknown" : "40 s");
+    }
+
     @Test
     void removalOfTheLeaderDatesAnOutageThatNobodyMeasured() {
         journals.event("n2", "config_changed", 1, "index", 9, "voters", List.of("n2"))
