@@ -39,6 +39,8 @@ final class EventRecorder {
     void advanced(boolean paused) {
         if (paused) {
             awakeAt = raft.now() + raft.settings().electionTimeout() / 4;
+            // A follower cannot know for how much of its pause the leader went on.
+            ledAt = raft.leader() == null ? ledAt : null;
         }
         if (raft.role() instanceof Leader) {
             ledAt = raft.now();
