@@ -67,6 +67,9 @@ final class OnlineRestore {
                             "Replace all keys of the cluster? Every later change is lost.",
                             plan.consequences().toArray(String[]::new));
             long revision = restore(probe, plan, mayHaveWatches(view));
+            if (plan.jumpTo() != null && !globals.format().isJson()) {
+                globals.say(RestoreDocument.BUMP_WARNING);
+            }
             globals.invocation().changed();
             plan.accounts().lines().forEach(globals::say);
             return new RestoreDocument(
@@ -144,10 +147,6 @@ final class OnlineRestore {
                     Request.newBuilder().setRestoring(event),
                     Restore.Commit.newBuilder(),
                     failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
-            if (plan.jumpTo() != null && !globals.format().isJson()) {
-                progress.close();
-                globals.say(RestoreDocument.BUMP_WARNING);
-            }
             if (watched) {
                 steps.stepPast(revision);
             }
