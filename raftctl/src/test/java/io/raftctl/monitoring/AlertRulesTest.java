@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the Prometheus alert rules against the metrics that {@code AlertFaultsIT} has recorded.
  * Also checks the monitoring dashboard.
  */
+@Tag("slow")
 class AlertRulesTest {
     /** This alert takes hours, so it has a test instead of a recording. */
     private static final String CLUSTER_CHANGED = "RaftdClusterChanged";
@@ -46,7 +47,6 @@ class AlertRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void recordingsHoldAtEachScrapeInterval(ScrapeInterval interval, @TempDir Path directory)
             throws IOException {
         try (Stream<Path> files = Files.list(AlertRecording.DIRECTORY)) {

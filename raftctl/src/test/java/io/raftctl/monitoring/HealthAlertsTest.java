@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that each reason of {@code raftctl health} makes a shipped alert fire. The same made-up
  * statuses go to the code of {@code health}, and through the daemon's metrics to promtool.
  */
+@Tag("slow")
 class HealthAlertsTest {
     private static final long GIB = 1L << 30;
 
@@ -185,7 +186,6 @@ class HealthAlertsTest {
     }
 
     @Test
-    @Tag("slow")
     void busyNodesAreComparedByTheirCheckpoints() throws IOException {
         Nodes nodes = new Nodes();
         nodes.follower.setDigestIndex(18_000).setStateDigest(5);
@@ -201,7 +201,6 @@ class HealthAlertsTest {
         "6, 19999, 1, []",
         "6, 20000, 2, []"
     })
-    @Tag("slow")
     void quietNodesAreComparedAtTheirAppliedIndex(
             long digest, long index, long cluster, String expected) throws IOException {
         Nodes nodes = new Nodes();

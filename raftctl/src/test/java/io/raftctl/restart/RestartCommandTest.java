@@ -17,11 +17,13 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the plans and refusals of {@code raftctl restart}. RestartIT restarts real nodes. */
+@Tag("slow")
 class RestartCommandTest {
     private final FakeCluster cluster = new FakeCluster();
 

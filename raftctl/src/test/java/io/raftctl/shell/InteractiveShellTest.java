@@ -28,10 +28,12 @@ import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the interactive shell by typing into a simulated terminal, with a fake cluster. */
+@Tag("slow")
 class InteractiveShellTest {
     private static final String CTRL_D = "\004";
 

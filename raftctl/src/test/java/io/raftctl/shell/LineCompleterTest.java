@@ -26,10 +26,12 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.Parser.ParseContext;
 import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests tab completion in the raftctl shell. */
+@Tag("slow")
 class LineCompleterTest {
     private final FakeCluster cluster = new FakeCluster();
 

@@ -22,12 +22,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the offline subcommands of {@code raftctl tls}, and checks their files with OpenSSL. */
+@Tag("slow")
 class TlsCommandTest {
     private static final String NODES = "n1=10.0.0.1:7001,n2=n2.example:7001,n3=[fd00::3]:7001";
 

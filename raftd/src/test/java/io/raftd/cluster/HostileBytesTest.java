@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that one raftd process keeps serving clients despite invalid or oversized input. */
+@Tag("slow")
 class HostileBytesTest {
     private static final long ATTACK_NS = TimeUnit.SECONDS.toNanos(4);
 
@@ -70,7 +71,6 @@ class HostileBytesTest {
 
     @Case("S44")
     @Test
-    @Tag("slow")
     void servesClientsDuringFlood() throws Exception {
         node.start();
         try (ClusterClient client = connect(null)) {
@@ -88,7 +88,6 @@ class HostileBytesTest {
     /** raftctl's {@code TlsFloodIT} adds thousands of unfinished handshakes. */
     @Case("S44/tls")
     @Test
-    @Tag("slow")
     void servesClientsDuringFloodOfTlsPort() throws Exception {
         CertificateAuthority ca = CertificateAuthority.create(Validity.days(2));
         Path own = issue(ca, "n1", CertificateClaims.ofNode("n1", List.of("127.0.0.1")));

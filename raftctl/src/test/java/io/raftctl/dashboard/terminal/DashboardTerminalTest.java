@@ -22,12 +22,14 @@ import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the dashboard on a fake terminal to test how keystrokes and signals are handled. Every test
  * also checks that the terminal's settings are restored afterwards.
  */
+@Tag("slow")
 class DashboardTerminalTest {
     private static final String ENTERED = "\033[?1049h";
     private static final String RESTORED = "\033[0m\033[?25h\033[?1049l";
