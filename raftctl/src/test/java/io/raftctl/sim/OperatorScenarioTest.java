@@ -61,10 +61,10 @@ class OperatorScenarioTest {
     }
 
     @Test
-    void outageHasNoLengthIfItsOnlyWitnessWasPausedBeforeIt() {
+    void outageIsMeasuredAlthoughItsOnlyWitnessWakesUpToOldHeartbeats() {
         world.run(2 * SECOND);
         n3.pause();
-        world.run(15 * SECOND);
+        world.run(SECOND / 4);
         world.node("n1").losePower();
         world.node("n2").losePower();
         world.run(20 * SECOND);
@@ -75,9 +75,8 @@ class OperatorScenarioTest {
         assertThat(writer.commitsWithin(5 * SECOND)).isTrue();
         assertThat(Workstation.objects(succeeds("elections", "history"), "outages"))
                 .singleElement()
-                .satisfies(outage -> assertThat(outage.get("durationMs").isJsonNull())
-                        .as("%s", outage)
-                        .isTrue());
+                .satisfies(outage -> assertThat(outage.get("durationMs").getAsLong())
+                        .isBetween(30_000L, 35_000L));
     }
 
     @Test

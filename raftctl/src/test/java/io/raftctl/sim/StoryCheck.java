@@ -261,7 +261,7 @@ final class StoryCheck {
                                 && time(told, "endTime") >= real.from);
     }
 
-    /** Returns whether a node saw both ends of the outage, without a restart or a pause. */
+    /** Returns whether a node saw both ends of the outage, without a restart in between. */
     private boolean isMeasurable(Period real) {
         ElectionResult election = real.election;
         if (election == null || !real.leaders.isEmpty()) {
@@ -274,7 +274,6 @@ final class StoryCheck {
                         .map(voter -> world.node(voter.node()))
                         .anyMatch(node -> real.witnesses.contains(node)
                                 && !real.down.contains(node)
-                                && !real.paused.contains(node)
                                 && downtime.hasJournal(node));
     }
 

@@ -39,8 +39,6 @@ final class EventRecorder {
     void advanced(boolean paused) {
         if (paused) {
             awakeAt = raft.now() + raft.settings().electionTimeout() / 4;
-            // A follower cannot know for how much of its pause the leader went on.
-            ledAt = raft.leader() == null ? ledAt : null;
         }
         if (raft.role() instanceof Leader) {
             ledAt = raft.now();

@@ -91,7 +91,7 @@ public sealed interface Event {
      *
      * @param leader null if none is known
      * @param leaderlessMs how long ago the node last led or heard a leader, or null if it has not
-     *     since it started, or was paused as a follower
+     *     since it started
      */
     record LeaderChanged(
             long term, @Nullable ReplicaId leader, @Nullable Long leaderlessMs) implements Event {}
