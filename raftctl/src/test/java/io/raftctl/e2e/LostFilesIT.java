@@ -166,10 +166,8 @@ class LostFilesIT {
     private void stopWithoutDirectory(String id) {
         cluster.get(id).signal("TERM");
         cluster.get(id).awaitEnd(65);
-        assertThat(cluster.get(id).stderr().lines())
-                .last()
-                .asString()
-                .contains("the data directory was deleted");
+        assertThat(cluster.get(id).stderr())
+                .containsPattern("stopped without .*directory was deleted\n  next: .*\n$");
     }
 
     private void removeDirectories(List<String> ids) throws IOException {

@@ -79,6 +79,11 @@ record DirectoryHolder(
                         && !Files.isSameFile(owner.directoryOf(open), lock.resolveSibling(".")));
     }
 
+    /** Returns whether the holder's release checks its files before {@code raftd stop} ends it. */
+    boolean canObject() {
+        return state != null && !state.directory().isEmpty();
+    }
+
     boolean is(RunState.Phase phase) {
         return state != null && state.phase() == phase;
     }

@@ -132,7 +132,7 @@ public final class StopCommand {
 
     private String withoutHolder() throws IOException {
         DirectoryHolder former = DirectoryHolder.formerOf(data);
-        if (former != null && force) {
+        if (former != null && (force || former.canObject())) {
             return stop(former);
         }
         if (former != null) {
