@@ -44,7 +44,9 @@ public final class AddressClaim {
      *
      * @param parent the id of the old cluster from which this cluster was restored, or null. Claims
      *     from the old cluster count only if its leader makes them, so that leftovers cannot
-     *     disturb a recovery. A leader knows its members, so those count at once.
+     *     disturb a recovery. A leader knows its members, so those count at once. But it may have
+     *     lost its quorum without knowing, so they count for good only if they outlast an
+     *     {@link #EXPIRY}.
      */
     public AddressClaim(@Nullable UUID parent) {
         this.parent = parent;
@@ -55,8 +57,12 @@ public final class AddressClaim {
      * while such clients are accepted.
      */
     @Nullable
-    String refusal() {
-        return refusal;
+    String refusal(long now) {
+        boolean lapsed = parent != null
+                && parent.equals(claimant)
+                && last - since <= EXPIRY
+                && now - last > EXPIRY;
+        return lapsed ? null : refusal;
     }
 
     /**
@@ -64,7 +70,7 @@ public final class AddressClaim {
      * clients.
      */
     boolean stands(long now) {
-        return refusal != null || claimant != null && now - last <= EXPIRY;
+        return refusal(now) != null || claimant != null && now - last <= EXPIRY;
     }
 
     /**
@@ -72,25 +78,31 @@ public final class AddressClaim {
      */
     boolean heard(Hello hello, NodeStatus self, long now) {
         UUID cluster = claimant(hello, self);
-        if (refusal != null || cluster == null) {
+        refusal = refusal(now);
+        if (refusal != null) {
+            last = cluster != null && cluster.equals(claimant) ? now : last;
             return false;
         }
-        if (cluster.equals(parent)) {
-            refusal = Advice.join(
-                    self.self().node() + " was restored as a second cluster, but cluster " + cluster
-                            + " still has a leader and counts it as a member",
-                    "to rejoin, stop it, and start it on an empty directory with --join "
-                            + hello.getAddress(),
-                    "to keep the restored data, stop all nodes of the old cluster, and restart "
-                            + self.self().node(),
-                    "to reach the second cluster: --cluster " + self.cluster());
-            return true;
+        if (cluster == null) {
+            return false;
         }
         if (!cluster.equals(claimant) || now - last > EXPIRY) {
             claimant = cluster;
             since = now;
         }
         last = now;
+        if (cluster.equals(parent)) {
+            refusal = Advice.join(
+                    self.self().node() + " was restored as a second cluster, but cluster " + cluster
+                            + " still has a leader and counts it as a member",
+                    "if that cluster serves, rejoin it: stop " + self.self().node()
+                            + ", and start it on an empty directory with --join "
+                            + hello.getAddress(),
+                    "to keep the restored data, stop all nodes of the old cluster, and restart "
+                            + self.self().node(),
+                    "to reach the second cluster: --cluster " + self.cluster());
+            return true;
+        }
         if (now - since < MIN_DURATION) {
             return false;
         }

@@ -190,7 +190,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         listener.links.checkNotWithdrawn();
         Listener.Admission admission = listener.admission;
         boolean named = !hello.getCluster().isEmpty();
-        String claimed = listener.claim.refusal();
+        String claimed = listener.claimed();
         if (claimed != null && !named) {
             throw HandshakeInfo.mismatch(claimed);
         }

@@ -176,7 +176,13 @@ public final class Listener {
 
     /** Returns why clients that name no cluster are refused, or null. */
     public @Nullable String refusal() {
-        return links.refusal() == null ? claim.refusal() : links.refusal();
+        return links.refusal() == null ? claimed() : links.refusal();
+    }
+
+    /** Returns the refusal that the claim of another cluster causes, or null. */
+    @Nullable
+    String claimed() {
+        return claim.refusal(sockets.loop().ticker().nanoTime());
     }
 
     private @Nullable String admitHttpClient(Channel accepted, Credentials caller) {
@@ -198,7 +204,7 @@ public final class Listener {
      */
     void onHello(Hello hello) {
         if (claim.heard(hello, local.status().get(), sockets.loop().ticker().nanoTime())) {
-            dismiss(String.valueOf(claim.refusal()), false);
+            dismiss(String.valueOf(claimed()), false);
         }
     }
 

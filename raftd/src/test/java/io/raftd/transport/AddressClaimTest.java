@@ -31,10 +31,10 @@ class AddressClaimTest {
         assertThat(claim.heard(claimingHello(), alone, 0)).isFalse();
         assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION - 1))
                 .isFalse();
-        assertThat(claim.refusal()).isNull();
+        assertThat(claim.refusal(0)).isNull();
         assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION))
                 .isTrue();
-        assertThat(claim.refusal())
+        assertThat(claim.refusal(0))
                 .contains(
                         "n1 lost its disk as a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
@@ -55,7 +55,7 @@ class AddressClaimTest {
                 .isTrue();
         assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION + SECOND))
                 .isFalse();
-        assertThat(claim.refusal()).isNotNull();
+        assertThat(claim.refusal(0)).isNotNull();
     }
 
     @Test
@@ -79,8 +79,21 @@ class AddressClaimTest {
         AddressClaim restored = new AddressClaim(OTHER);
         Hello hello = claimingHello().toBuilder().setLeadsTarget(true).build();
         assertThat(restored.heard(hello, alone, 0)).isTrue();
-        assertThat(restored.refusal())
+        assertThat(restored.refusal(0))
                 .contains("--join 127.0.0.1:7002", "stop all nodes of the old cluster");
+    }
+
+    @Test
+    void leaderOfTheParentClusterCountsForGoodOnlyIfItLasts() {
+        AddressClaim restored = new AddressClaim(OTHER);
+        Hello hello = claimingHello().toBuilder().setLeadsTarget(true).build();
+        restored.heard(hello, alone, 0);
+        assertThat(restored.refusal(31 * SECOND)).isNull();
+
+        assertThat(restored.heard(hello, alone, 40 * SECOND)).isTrue();
+        restored.heard(hello, alone, 60 * SECOND);
+        restored.heard(hello, alone, 80 * SECOND);
+        assertThat(restored.refusal(1000 * SECOND)).isNotNull();
     }
 
     @Test
@@ -105,7 +118,7 @@ class AddressClaimTest {
         for (int second = 0; second < 10; second++) {
             assertThat(claim.heard(hello, self, second * SECOND)).isFalse();
         }
-        assertThat(claim.refusal()).isNull();
+        assertThat(claim.refusal(0)).isNull();
     }
 
     /** Returns a handshake from n2 of the old cluster. It is addressed to n1's old disk id. */
