@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Estimates a limit that statfs does not show, such as a user's quota or the number of inodes. When
- * the file system refuses a write although it reports free space, the size of the directory at that
- * moment counts as its limit. This class is thread-safe, and blocks only while it knows a limit.
+ * the file system keeps refusing writes although it reports free space, the size of the directory
+ * at that moment counts as its limit. This class is thread-safe, and blocks only while it knows a
+ * limit.
  */
 final class HiddenQuota {
     private static final long NONE = Long.MAX_VALUE;
@@ -21,12 +22,20 @@ final class HiddenQuota {
     private static final long VALID = Duration.ofHours(1).toNanos();
 
     private static final long VALID_WHILE_SHORT = Duration.ofSeconds(10).toNanos();
+
+    /** An estimate costs the history, so a shorter shortage does not count. */
+    private static final long LASTING = Duration.ofSeconds(2).toNanos();
+
+    /** Refusals with a longer gap belong to different shortages. */
+    private static final long GAP = Duration.ofMinutes(1).toNanos();
+
     private static final long MEASURE_EVERY = Duration.ofSeconds(1).toNanos();
 
     private final Path root;
     private final LongSupplier clock;
     private long limit = NONE;
     private long used;
+    private long refusedSince;
     private long refusedAt;
     private long measureAt;
 
@@ -34,14 +43,19 @@ final class HiddenQuota {
     HiddenQuota(Path root, LongSupplier clock) {
         this.root = root;
         this.clock = clock;
+        refusedAt = clock.getAsLong() - GAP;
     }
 
     /** Notes a refused write, after which statfs would have shown that much free space. */
     synchronized void refused(long reportedFree) {
         if (reportedFree > NEARLY_FULL) {
-            refusedAt = clock.getAsLong();
-            measure(refusedAt);
-            limit = used;
+            long now = clock.getAsLong();
+            refusedSince = limit == NONE && now - refusedAt >= GAP ? now : refusedSince;
+            refusedAt = now;
+            if (now - refusedSince >= LASTING) {
+                measure(now);
+                limit = used;
+            }
         }
     }
 

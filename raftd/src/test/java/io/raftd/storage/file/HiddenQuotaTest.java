@@ -28,9 +28,24 @@ class HiddenQuotaTest {
         }
     }
 
+    private void refuseFor(int seconds, long reportedFree) {
+        quota.refused(reportedFree);
+        now += Duration.ofSeconds(seconds).toNanos();
+        quota.refused(reportedFree);
+    }
+
+    @Test
+    void briefShortagesAreNoQuota() {
+        for (int i = 0; i < 2; i++) {
+            refuseFor(1, 1000 * MIB);
+            assertThat(quota.freeBytes()).isEqualTo(Long.MAX_VALUE);
+            now += Duration.ofMinutes(5).toNanos();
+        }
+    }
+
     @Test
     void whatIsDeletedAfterARefusalIsAllThatIsFree() throws IOException {
-        quota.refused(1000 * MIB);
+        refuseFor(2, 1000 * MIB);
         assertThat(quota.freeBytes()).isZero();
         Files.delete(old);
         quota.freed();
@@ -42,7 +57,7 @@ class HiddenQuotaTest {
 
     @Test
     void nodeThatNeedsMoreFindsARaisedQuota() throws IOException {
-        quota.refused(1000 * MIB);
+        refuseFor(2, 1000 * MIB);
         Files.delete(old);
         quota.freed();
         quota.needsMore();
@@ -54,7 +69,7 @@ class HiddenQuotaTest {
 
     @Test
     void visiblyFullDiskIsNoQuota() {
-        quota.refused(MIB);
+        refuseFor(2, MIB);
         assertThat(quota.freeBytes()).isEqualTo(Long.MAX_VALUE);
     }
 }
