@@ -11,6 +11,7 @@ public final class CopyAdvice {
                 "raftctl snapshot save copy.snap --data-dir DIR",
                 "raftctl snapshot restore copy.snap --data-dir NEW --id " + id
                         + " --listen HOST:PORT",
-                "to move " + id + " instead, stop both, and copy the directory again");
+                "to move " + id + " instead, stop both, and go on with the one that has the newer"
+                        + " writes: raftctl log show --data-dir DIR");
     }
 }

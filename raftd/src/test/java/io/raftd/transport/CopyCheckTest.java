@@ -67,6 +67,8 @@ class CopyCheckTest {
         try (TestNode peer = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, 0)) {
             peer.connect(node.member());
             await().until(() -> peer.problems().toString().contains("n1 is a copy"));
+            // It may also be a moved node, and the other process may run on its stale disk.
+            assertThat(node.links.refusal()).contains("the one that has the newer writes");
         }
     }
 
