@@ -95,7 +95,8 @@ public final class AddressClaim {
             refusal = Advice.join(
                     self.self().node() + " was restored as a second cluster, but cluster " + cluster
                             + " still has a leader and counts it as a member",
-                    "if that cluster serves, rejoin it: stop " + self.self().node()
+                    "to rejoin, check that the old cluster serves, stop "
+                            + self.self().node()
                             + ", and start it on an empty directory with --join "
                             + hello.getAddress(),
                     "to keep the restored data, stop all nodes of the old cluster, and restart "
