@@ -92,6 +92,7 @@ public final class KeyValueStore implements StateMachine {
         this.sessions = sessions;
         runner = new CommandRunner(keys, restores);
         keys.history().limitHeap(() -> heap.spare(usedBytes() + snapshotBytes()));
+        keys.history().leaveSpare(heap.leastSpare());
         keys.pauseWhile(this::waitsForSnapshot);
     }
 

@@ -5,7 +5,6 @@ import static io.raftd.kv.TestCommands.unconditional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Command;
@@ -309,22 +308,6 @@ class HistoryFilesTest extends HistoryModel {
             assertThat(filed.store.keys().history().heapBytes()).isLessThan(2 * FiledStore.BUFFER);
             assertThat(verify(filed)).isBetween(600L, 800L);
         }
-    }
-
-    @Test
-    void writesWaitForAHungDisk() {
-        start(true);
-        for (int i = 0; i < 1000; i++) {
-            put("k" + i, 500);
-        }
-        Entry deletion = log.command(
-                SessionStamp.NONE, unconditional(new TransactionOp.Delete(FiledStore.ALL, false)));
-        node.finishJobs();
-        Quota unlimited = new Quota(Long.MAX_VALUE);
-        assertThat(node.store.apply(deletion, unlimited)).isNull();
-        assertThat(unlimited.isWaiting()).isTrue();
-        assertThat(node.store.keys().table().size()).isBetween(950L, 999L);
-        assertThat(verify(node)).isZero();
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.raftd.kv.history;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
@@ -22,6 +24,7 @@ public final class ChangeCursor {
     private int nextChunk;
     private List<RecordedChange> changes = List.of();
     private int next;
+    private @Nullable RecordedChange current;
     private boolean interrupted;
 
     /**
@@ -69,7 +72,8 @@ public final class ChangeCursor {
                     change -> change.revision() > from
                             || change.revision() == from && change.index() >= skip);
         }
-        return changes.get(next++).revision() <= through;
+        current = changes.get(next++);
+        return current.revision() <= through;
     }
 
     /**
@@ -81,7 +85,7 @@ public final class ChangeCursor {
     }
 
     private RecordedChange current() {
-        return changes.get(next - 1);
+        return requireNonNull(current);
     }
 
     public long revision() {

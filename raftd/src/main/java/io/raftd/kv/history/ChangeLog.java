@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.tree.KeyTree;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,13 @@ final class ChangeLog {
     private final ArrayDeque<Chunk> recent = new ArrayDeque<>();
 
     private long recentBytes;
+
+    /** The part of {@link #recentBytes} that is in old trees of the keys. */
+    private long sharedBytes;
+
+    /** The keys before the large revision that is being written, or null. */
+    private @Nullable KeyTree beforeRevision;
+
     private @Nullable Chunk open;
     private long end;
     private long missingThrough = -1;
@@ -130,9 +138,34 @@ final class ChangeLog {
         Chunk complete = open;
         open = null;
         if (complete != null) {
-            writer.write(complete);
+            long deletedBytes = 0;
+            for (RecordedChange change : requireNonNull(complete.changes)) {
+                deletedBytes += change.after() == null ? change.heapBytes() : 0;
+            }
+            if (writer.isBehind() && beforeRevision != null) {
+                pack(complete, beforeRevision);
+            }
+            writer.write(complete, deletedBytes);
             evict();
         }
+    }
+
+    /** Makes a chunk that has to wait for the disk smaller, if it consists of deletions. */
+    private void pack(Chunk chunk, KeyTree before) {
+        Deletions packed = Deletions.of(requireNonNull(chunk.changes), before);
+        if (packed != null && packed.ownBytes() + packed.sharedBytes() < 2L * chunk.heapBytes) {
+            chunk.changes = packed;
+            recentBytes += chunk.heldBytes() - chunk.heapBytes;
+            sharedBytes += packed.sharedBytes();
+        }
+    }
+
+    void shareWith(@Nullable KeyTree before) {
+        beforeRevision = before;
+    }
+
+    long sharedBytes() {
+        return sharedBytes;
     }
 
     /** Removes written chunks from the heap, oldest first, until the rest fit the buffer. */
@@ -141,7 +174,8 @@ final class ChangeLog {
                 && recent.element().end <= writer.written()
                 && (recentBytes > space.bufferBytes() || recent.element().end <= start())) {
             Chunk oldest = recent.remove();
-            recentBytes -= oldest.heapBytes;
+            recentBytes -= oldest.heldBytes();
+            sharedBytes -= oldest.changes instanceof Deletions packed ? packed.sharedBytes() : 0;
             oldest.changes = null;
             if (oldest.isLostBefore(intactFrom)) {
                 missingThrough = Math.max(missingThrough, oldest.lastRevision);
@@ -149,10 +183,13 @@ final class ChangeLog {
         }
     }
 
-    /** Returns a copy of all changes that are in the heap, for another thread. */
-    List<RecordedChange> inHeap() {
-        List<RecordedChange> changes = new ArrayList<>();
-        recent.forEach(chunk -> changes.addAll(requireNonNull(chunk.changes)));
+    /** Returns the changes of each chunk that is in the heap, for another thread. */
+    List<List<RecordedChange>> inHeap() {
+        List<List<RecordedChange>> changes = new ArrayList<>();
+        recent.forEach(chunk -> changes.add(requireNonNull(chunk.changes)));
+        if (open != null) {
+            changes.set(changes.size() - 1, List.copyOf(requireNonNull(open.changes)));
+        }
         return changes;
     }
 
@@ -289,6 +326,7 @@ final class ChangeLog {
         recent.clear();
         cache.clear();
         recentBytes = 0;
+        sharedBytes = 0;
         open = null;
         writer.close(then);
     }

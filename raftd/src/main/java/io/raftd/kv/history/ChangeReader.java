@@ -16,16 +16,16 @@ final class ChangeReader implements ChangeSource {
     static final int SCATTERED = 1 << 10;
 
     private final HistoryFiles.Input input;
-    private final List<RecordedChange> inHeap;
+    private final List<List<RecordedChange>> inHeap;
     private final int windowBytes;
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowStart;
 
     /**
-     * Creates a reader of the files. {@code inHeap} are the newest changes, which the files may not
+     * Creates a reader of the files. {@code inHeap} are the newest chunks, which the files may not
      * have yet.
      */
-    ChangeReader(HistoryFiles.Input input, List<RecordedChange> inHeap, int windowBytes) {
+    ChangeReader(HistoryFiles.Input input, List<List<RecordedChange>> inHeap, int windowBytes) {
         this.input = input;
         this.inHeap = inHeap;
         this.windowBytes = windowBytes;
@@ -33,8 +33,9 @@ final class ChangeReader implements ChangeSource {
 
     @Override
     public RecordedChange at(long position) throws UnreadableChange {
-        return !inHeap.isEmpty() && position >= inHeap.get(0).position()
-                ? find(inHeap, position)
+        int later = Search.first(inHeap, chunk -> chunk.get(0).position() > position);
+        return later > 0
+                ? find(inHeap.get(later - 1), position)
                 : decode(position, frame(position, false), false);
     }
 

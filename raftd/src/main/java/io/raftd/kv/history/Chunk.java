@@ -34,6 +34,13 @@ final class Chunk {
     @Nullable
     List<RecordedChange> changes;
 
+    /** Returns the heap that the changes take now. */
+    long heldBytes() {
+        return changes instanceof Deletions packed
+                ? packed.ownBytes() + packed.sharedBytes()
+                : heapBytes;
+    }
+
     /** Describes changes that are in the files. */
     static Chunk of(List<RecordedChange> written) {
         Chunk chunk = new Chunk();

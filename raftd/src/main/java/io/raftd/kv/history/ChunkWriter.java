@@ -8,6 +8,7 @@ import io.raftd.node.port.Worker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,14 @@ final class ChunkWriter {
     private final ArrayDeque<Chunk> unwritten = new ArrayDeque<>();
     private Worker worker = Worker.INLINE;
     private long unwrittenBytes;
+
+    /**
+     * How many unwritten bytes beyond the usual limit are tolerated. A deletion adds its changes,
+     * because it has freed as much heap as they take. Each written byte takes half a byte away. So
+     * later entries get half of the disk's pace, until the other half has worked the deletion off.
+     */
+    private long credit;
+
     private long written;
 
     /** The position before which the files are to be deleted. */
@@ -73,7 +82,19 @@ final class ChunkWriter {
         return share.capacity();
     }
 
-    void write(Chunk chunk) {
+    /** Returns whether more changes wait for the disk than their buffer holds. */
+    boolean isBehind() {
+        return unwrittenBytes > space.bufferBytes() / 2 && !failing;
+    }
+
+    /** Returns whether it is that far behind only because of deletions. */
+    boolean isWithinCredit() {
+        return unwrittenBytes - credit <= space.bufferBytes() / 2;
+    }
+
+    /** {@code deletedBytes} is the part of the chunk's heap size that is for deletions. */
+    void write(Chunk chunk, long deletedBytes) {
+        credit += deletedBytes;
         unwritten.add(chunk);
         unwrittenBytes += chunk.heapBytes;
         proceed();
@@ -88,7 +109,9 @@ final class ChunkWriter {
     private void skipTo(long position) {
         written = Math.max(written, position);
         while (!unwritten.isEmpty() && unwritten.element().end <= written) {
-            unwrittenBytes -= unwritten.remove().heapBytes;
+            int bytes = unwritten.remove().heapBytes;
+            unwrittenBytes -= bytes;
+            credit = Math.max(0, Math.min(credit - bytes / 2, unwrittenBytes));
         }
     }
 
@@ -104,10 +127,11 @@ final class ChunkWriter {
             return;
         }
         busy = true;
+        List<Chunk> next = nextBatch();
         List<List<RecordedChange>> batch =
-                unwritten.stream().map(chunk -> requireNonNull(chunk.changes)).toList();
+                next.stream().map(chunk -> requireNonNull(chunk.changes)).toList();
         long start = obsolete;
-        long end = unwritten.isEmpty() ? written : unwritten.getLast().end;
+        long end = next.isEmpty() ? written : next.get(next.size() - 1).end;
         worker.run(
                 () -> store(start, batch),
                 outcome -> {
@@ -119,6 +143,20 @@ final class ChunkWriter {
                     finish(outcome.failure);
                 },
                 this::finish);
+    }
+
+    /** A job is short, because entries may wait for its end. */
+    private List<Chunk> nextBatch() {
+        List<Chunk> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Chunk chunk : unwritten) {
+            if (bytes >= space.bufferBytes() / 2) {
+                break;
+            }
+            batch.add(chunk);
+            bytes += chunk.heapBytes;
+        }
+        return batch;
     }
 
     private void finish(@Nullable IOException failure) {

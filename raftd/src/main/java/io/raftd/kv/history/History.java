@@ -3,6 +3,7 @@ package io.raftd.kv.history;
 import io.raftd.capacity.work.Quota;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.KeyTree;
 import io.raftd.kv.tree.StateHash;
 import io.raftd.node.port.Worker;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class History {
     private final TreeMap<Long, Integer> held = new TreeMap<>();
 
     private LongSupplier spareBytes = () -> Long.MAX_VALUE;
+    private long leastSpare;
     private @Nullable Ledger ledger;
     private boolean started;
     private boolean closed;
@@ -112,6 +114,11 @@ public final class History {
     /** Sets how much heap the tombstones and the unwritten changes may take. */
     public void limitHeap(LongSupplier spare) {
         spareBytes = spare;
+    }
+
+    /** Sets how much of the spare heap the unwritten changes must leave. */
+    public void leaveSpare(long bytes) {
+        leastSpare = bytes;
     }
 
     /** Selects the format of new changes by the feature level at the last applied entry. */
@@ -351,9 +358,26 @@ public final class History {
         }
     }
 
-    /** Returns whether writes must pause, because too many changes wait for the disk. */
+    /**
+     * Returns whether writes must pause, because too many changes wait for the disk. Those of
+     * deletions may wait as long as the heap has room.
+     */
     public boolean isCongested() {
-        return log.writer.unwrittenBytes() > log.space.bufferBytes() / 2 && !log.writer.isFailing();
+        return log.writer.isBehind()
+                && !(log.writer.isWithinCredit() && spareBytes.getAsLong() > leastSpare);
+    }
+
+    /**
+     * Names the keys before the large revision that begins, or null when it ends. Its deletions can
+     * leave their old values in that tree while they wait for the disk.
+     */
+    public void shareWith(@Nullable KeyTree before) {
+        log.shareWith(before);
+    }
+
+    /** Returns the part of {@link #heapBytes} that is in such trees. */
+    public long sharedBytes() {
+        return log.sharedBytes();
     }
 
     /** Notes that the changes so far, from a revision on, came from a snapshot. */

@@ -13,7 +13,7 @@ import java.util.List;
 public final class HistorySnapshot implements AutoCloseable {
     private final ChangeLog log;
     private final Runnable release;
-    private final List<RecordedChange> inHeap;
+    private final List<List<RecordedChange>> inHeap;
     private final boolean started;
     private final boolean selfContained;
     private final long limit;

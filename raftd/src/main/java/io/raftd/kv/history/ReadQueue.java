@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 final class ReadQueue {
     private final Supplier<HistoryFiles.Input> files;
-    private final Supplier<List<RecordedChange>> inHeap;
+    private final Supplier<List<List<RecordedChange>>> inHeap;
     private final Consumer<IOException> failures;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private Worker worker = Worker.INLINE;
@@ -29,7 +29,7 @@ final class ReadQueue {
 
     ReadQueue(
             Supplier<HistoryFiles.Input> files,
-            Supplier<List<RecordedChange>> inHeap,
+            Supplier<List<List<RecordedChange>>> inHeap,
             Consumer<IOException> failures) {
         this.files = files;
         this.inHeap = inHeap;
@@ -57,7 +57,7 @@ final class ReadQueue {
     }
 
     private <T> void start(Read<T> read, Consumer<Optional<T>> done) {
-        List<RecordedChange> newest = inHeap.get();
+        List<List<RecordedChange>> newest = inHeap.get();
         worker.run(
                 () -> {
                     try (HistoryFiles.Input input = files.get()) {

@@ -108,13 +108,19 @@ public final class KeySpace {
 
     /** Returns the memory that only the readers of the state before a large revision need. */
     public long hiddenBytes() {
-        return beforeChanges == null ? 0 : beforeChanges.retainedBytes(this);
+        return unsharedBytes(beforeChanges);
     }
 
     /** Returns the memory that only reads at old revisions need. */
     public long pastBytes() {
-        return tombstones.bytes()
-                + (beforeDeletion == null ? 0 : beforeDeletion.retainedBytes(this));
+        return tombstones.bytes() + unsharedBytes(beforeDeletion);
+    }
+
+    /** Returns the memory of an earlier state, apart from what the history counts as its own. */
+    private long unsharedBytes(@Nullable KeySpace earlier) {
+        return earlier == null
+                ? 0
+                : Math.max(0, earlier.retainedBytes(this) - history.sharedBytes());
     }
 
     /** Sets when writers have to wait for memory. */
@@ -381,6 +387,7 @@ public final class KeySpace {
     public void hideChanges() {
         forgetDeletion();
         beforeChanges = pin();
+        history.shareWith(beforeChanges.table.tree());
     }
 
     /** Returns whether a writer must pause. It never does where readers would see half a write. */
@@ -419,6 +426,7 @@ public final class KeySpace {
         if (beforeChanges != null) {
             beforeDeletion = beforeChanges;
             beforeChanges = null;
+            history.shareWith(null);
         }
     }
 

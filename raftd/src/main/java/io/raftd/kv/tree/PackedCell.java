@@ -86,6 +86,10 @@ public record PackedCell(byte[] bytes, int at, @Nullable Value largeValue) {
         LONG.set(bytes, at + POSITION, position);
     }
 
+    public boolean sharesPageWith(PackedCell other) {
+        return bytes == other.bytes;
+    }
+
     public int valueLength() {
         return (int) INT.get(bytes, at + VALUE_LENGTH);
     }
