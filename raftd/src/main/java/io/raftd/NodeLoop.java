@@ -39,9 +39,11 @@ final class NodeLoop implements Inbox {
 
     @Override
     public boolean offer(Input input) {
-        boolean taken = !stopped && node.offer(input);
-        request();
-        return taken;
+        if (!stopped) {
+            node.offer(input);
+            request();
+        }
+        return !stopped;
     }
 
     /** Schedules a turn for input that has arrived. */

@@ -124,7 +124,7 @@ public final class EtcdApi implements RpcApi {
             Caller caller = backend.authorizer().identify(withToken(presented, rpc));
             requests.assignTo(caller);
             watches.assignTo(caller);
-            return start(new EtcdCall(backend, caller, watches, rpc, rpc::close));
+            return start(new EtcdCall(backend, caller, requests, watches, rpc, rpc::close));
         };
     }
 

@@ -28,12 +28,14 @@ import java.util.function.Consumer;
  * send requests in raftd's own protocol. Those requests run with the access rights of the caller.
  *
  * @param caller as it was when the call began. Each request is checked with its newest rights.
+ * @param connection stands for the call's connection, whose writes take turns with those of others
  * @param watchMemory pays for the watches of the call's connection
  * @param onError receives the error of a request that fails
  */
 record EtcdCall(
         Backend backend,
         Caller caller,
+        Object connection,
         Pool.Account watchMemory,
         RpcCall rpc,
         Consumer<RpcStatus> onError) {
@@ -47,7 +49,7 @@ record EtcdCall(
 
     /** Returns a copy of this call that passes its errors to {@code handler}. */
     EtcdCall catching(Consumer<RpcStatus> handler) {
-        return new EtcdCall(backend, caller, watchMemory, rpc, handler);
+        return new EtcdCall(backend, caller, connection, watchMemory, rpc, handler);
     }
 
     void fail(RpcStatus error) {
@@ -182,7 +184,7 @@ record EtcdCall(
     }
 
     private void send(Request equivalent, Request request, LocalRequests.Receiver then) {
-        backend.router().send(caller, equivalent, request, rpc::isOpen, ifOk(then));
+        backend.router().send(caller, connection, equivalent, request, rpc::isOpen, ifOk(then));
     }
 
     private LocalRequests.Receiver ifOk(LocalRequests.Receiver then) {

@@ -2,6 +2,8 @@ package io.raftd.etcd;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.EventLoop;
+import io.raftd.capacity.work.AdmissionWindow;
+import io.raftd.capacity.work.FairQueue;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -10,18 +12,19 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.LocalRequests;
-import io.raftd.text.Phrases;
 import io.raftd.transport.ForwardingLink;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection over which this node forwards client requests to one leader. Each request is sent at
- * most once, and gets exactly one response.
+ * most once, and gets exactly one response. Only an {@link AdmissionWindow} of requests is on its
+ * way, and the clients of the others take turns.
  */
 final class LeaderConnection implements ForwardingLink.Receiver {
     /**
@@ -41,6 +44,8 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     private final ReplicaId leader;
     private final EventLoop loop;
     private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
+    private final FairQueue<Call> waiting = new FairQueue<>();
+    private final AdmissionWindow window;
     private final ForwardingLink link;
 
     /** The leader's limits, or null while the link is down. */
@@ -51,6 +56,13 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     private long bytes;
     private boolean flushDue;
 
+    /** A request to forward. It is dropped if it is no longer wanted when its turn comes. */
+    record Call(Request request, BooleanSupplier wanted, LocalRequests.Receiver receiver) {
+        int bytes() {
+            return request.getSerializedSize() + OVERHEAD;
+        }
+    }
+
     private record Sent(LocalRequests.Receiver receiver, int bytes, long time) {}
 
     LeaderConnection(
@@ -60,6 +72,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
         this.leader = leader;
         this.loop = loop;
         downSince = loop.ticker().nanoTime();
+        window = new AdmissionWindow(AdmissionWindow.LONGEST_HORIZON, downSince);
         link = dial.apply(this);
     }
 
@@ -79,26 +92,37 @@ final class LeaderConnection implements ForwardingLink.Receiver {
                 && now - unanswered.values().iterator().next().time > MAX_WAIT_NS;
     }
 
-    void send(Request request, LocalRequests.Receiver receiver) {
-        int size = request.getSerializedSize() + OVERHEAD;
+    /** Sends a request when it is the client's turn. */
+    void send(Object client, Call call) {
         if (limits == null) {
-            fail(receiver, ErrorCode.NO_LEADER);
-        } else if (size > limits.maxHeader()) {
-            fail(receiver, ErrorCode.TOO_LARGE);
-        } else if (bytes + size > MAX_BYTES) {
-            fail(
-                    receiver,
-                    ErrorCode.BUSY,
-                    "too many forwarded writes: " + Phrases.size(MAX_BYTES)
-                            + " are waiting for the leader");
+            fail(call.receiver, ErrorCode.NO_LEADER);
+        } else if (call.bytes() > limits.maxHeader()) {
+            fail(call.receiver, ErrorCode.TOO_LARGE);
         } else {
-            bytes += size;
-            unanswered.put(++lastId, new Sent(receiver, size, loop.ticker().nanoTime()));
-            link.request(Frame.of(FrameKind.REQUEST, lastId, request.toByteArray(), Frame.EMPTY));
-            if (!flushDue) {
-                flushDue = true;
-                loop.execute(this::flush);
+            waiting.add(client, call, call.bytes());
+            admit();
+        }
+    }
+
+    private void admit() {
+        long now = loop.ticker().nanoTime();
+        while (!waiting.isEmpty() && bytes < Math.min(MAX_BYTES, window.size(now))) {
+            Call call = waiting.remove();
+            if (call.wanted.getAsBoolean()) {
+                transmit(call, now);
+            } else {
+                fail(call.receiver, ErrorCode.BUSY);
             }
+        }
+    }
+
+    private void transmit(Call call, long now) {
+        bytes += call.bytes();
+        unanswered.put(++lastId, new Sent(call.receiver, call.bytes(), now));
+        link.request(Frame.of(FrameKind.REQUEST, lastId, call.request.toByteArray(), Frame.EMPTY));
+        if (!flushDue) {
+            flushDue = true;
+            loop.execute(this::flush);
         }
     }
 
@@ -122,7 +146,9 @@ final class LeaderConnection implements ForwardingLink.Receiver {
                     new Sent(sent.receiver, sent.bytes, loop.ticker().nanoTime()));
         } else if (sent != null) {
             bytes -= sent.bytes;
+            window.finished(sent.bytes, loop.ticker().nanoTime());
             sent.receiver.receive(response, frame.body());
+            admit();
         }
     }
 
@@ -134,6 +160,9 @@ final class LeaderConnection implements ForwardingLink.Receiver {
         unanswered.clear();
         bytes = 0;
         lost.forEach(sent -> fail(sent.receiver, ErrorCode.UNKNOWN_OUTCOME));
+        while (!waiting.isEmpty()) {
+            fail(waiting.remove().receiver, ErrorCode.NO_LEADER);
+        }
     }
 
     void close() {
@@ -142,12 +171,11 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     }
 
     static void fail(LocalRequests.Receiver receiver, ErrorCode code) {
-        fail(receiver, code, code.meaning());
-    }
-
-    private static void fail(LocalRequests.Receiver receiver, ErrorCode code, String message) {
         receiver.receive(
-                Response.newBuilder().setCode(code.number()).setMessage(message).build(),
+                Response.newBuilder()
+                        .setCode(code.number())
+                        .setMessage(code.meaning())
+                        .build(),
                 Frame.EMPTY);
     }
 }

@@ -132,6 +132,7 @@ final class QueueWaiter implements RpcListener, Watcher, Contender.Call {
                 .router()
                 .send(
                         call.caller(),
+                        call.connection(),
                         request,
                         request,
                         call.backend()::hasLeader,

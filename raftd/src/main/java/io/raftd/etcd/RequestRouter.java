@@ -2,6 +2,7 @@ package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
 import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.etcd.LeaderConnection.Call;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.Node;
 import io.raftd.protocol.ErrorCode;
@@ -19,6 +20,8 @@ import io.raftd.server.LocalRequests;
 import io.raftd.server.access.Authorizer;
 import io.raftd.server.store.AccountRequests;
 import io.raftd.transport.PeerLinks;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -44,7 +47,13 @@ public final class RequestRouter {
     private final Authorizer authorizer;
     private final PeerLinks links;
     private final EventLoop loop;
-    private @Nullable LeaderConnection connection;
+    private final Map<Traffic, LeaderConnection> connections = new EnumMap<>(Traffic.class);
+
+    /** Renewals have a connection to the leader of their own, so that no write delays them. */
+    private enum Traffic {
+        WRITES,
+        RENEWALS
+    }
 
     public RequestRouter(
             Node node,
@@ -80,6 +89,7 @@ public final class RequestRouter {
      */
     void send(
             Caller caller,
+            Object client,
             Request equivalent,
             Request request,
             BooleanSupplier wanted,
@@ -87,12 +97,13 @@ public final class RequestRouter {
         boolean alone = request.hasSnapshotTake() || request.hasSnapshotRead();
         new Delivery(
                         caller,
+                        client,
                         equivalent,
                         request,
                         alone,
                         wanted,
                         receiver,
-                        (checked, to) -> local.send(checked, request, to))
+                        (checked, to) -> local.send(checked, client, request, to))
                 .attempt();
     }
 
@@ -105,6 +116,7 @@ public final class RequestRouter {
             LocalRequests.Receiver receiver) {
         new Delivery(
                         caller,
+                        this,
                         read,
                         read,
                         stale,
@@ -124,32 +136,36 @@ public final class RequestRouter {
     }
 
     /**
-     * Gives up the connection to a leader that was replaced or does not answer. Call this
+     * Gives up the connections to a leader that was replaced or does not answer. Call this
      * periodically.
      */
     public void checkConnection() {
-        LeaderConnection old = connection;
-        if (old != null
-                && (!old.leader().equals(node.leader())
-                        || old.isStalled(loop.ticker().nanoTime()))) {
-            connection = null;
-            loop.schedule(old::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
-        }
+        long now = loop.ticker().nanoTime();
+        connections.values().removeIf(old -> {
+            boolean useless = !old.leader().equals(node.leader()) || old.isStalled(now);
+            if (useless) {
+                loop.schedule(old::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
+            }
+            return useless;
+        });
     }
 
-    private void forward(ReplicaId leader, Request request, LocalRequests.Receiver receiver) {
+    private void forward(ReplicaId leader, Object client, Call call) {
         checkConnection();
+        Traffic traffic = call.request().getLease().hasRenew() ? Traffic.RENEWALS : Traffic.WRITES;
+        LeaderConnection connection = connections.get(traffic);
         if (connection == null) {
             Configuration members = node.status().membership().configuration();
             Member member = members == null ? null : members.member(leader);
             if (member == null) {
-                LeaderConnection.fail(receiver, ErrorCode.NO_LEADER);
+                LeaderConnection.fail(call.receiver(), ErrorCode.NO_LEADER);
                 return;
             }
             connection =
                     new LeaderConnection(leader, owner -> links.forwardTo(member, owner), loop);
+            connections.put(traffic, connection);
         }
-        connection.send(request, receiver);
+        connection.send(client, call);
     }
 
     /**
@@ -175,6 +191,7 @@ public final class RequestRouter {
     /** Sends one request, and retries it until there is a final answer. */
     private final class Delivery implements LocalRequests.Receiver {
         private Caller caller;
+        private final Object client;
         private final Request equivalent;
         private final Request request;
         private final boolean withoutLeader;
@@ -189,12 +206,14 @@ public final class RequestRouter {
 
         Delivery(
                 Caller caller,
+                Object client,
                 Request equivalent,
                 Request request,
                 boolean withoutLeader,
                 BooleanSupplier wanted,
                 LocalRequests.Receiver receiver,
                 BiConsumer<Caller, LocalRequests.Receiver> serveHere) {
+            this.client = client;
             this.equivalent = equivalent;
             this.caller = caller;
             this.request = request;
@@ -223,7 +242,7 @@ public final class RequestRouter {
                 counted = true;
                 serveHere.accept(caller, this);
             } else {
-                forward(leader, onBehalfOf(caller, request), this);
+                forward(leader, client, new Call(onBehalfOf(caller, request), wanted, this));
             }
         }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.capacity.work.Quota;
 import io.raftd.kv.apply.CommandRunner;
+import io.raftd.kv.apply.LeaseForecast;
 import io.raftd.kv.apply.Queries;
 import io.raftd.kv.apply.Restores;
 import io.raftd.kv.apply.StagedRestore;
@@ -296,25 +297,34 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Returns the command that adapts the history to the {@link HistoryPolicy}, or the one that
-     * advances the leases' clock and removes expired leases. Returns null if neither is due.
+     * Returns those that are due of two commands: one adapts the history to the
+     * {@link HistoryPolicy}, and the other advances the leases' clock and removes expired leases.
      */
     @Override
-    public @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
+    public List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         if (!keys.keepsHistory()) {
-            return null;
+            return List.of();
         }
+        List<Chore> chores = new ArrayList<>();
         MvccCommand due =
                 policy.command(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
         if (due != null) {
             // A history that needs trimming is worth the format that writes less.
             boolean borrows = due instanceof MvccCommand.TrimHistory
                     && usableLevel >= History.BORROWING_LEVEL;
-            return chore(due, borrows ? History.BORROWING_LEVEL : due.featureLevel());
+            chores.add(chore(due, borrows ? History.BORROWING_LEVEL : due.featureLevel()));
         }
-        return nowMs - clusterTimeMs() >= keys.leases().tickMs()
-                ? chore(new MvccCommand.Expire(), MvccCommand.LEVEL)
-                : null;
+        if (nowMs - clusterTimeMs() >= keys.leases().tickMs()) {
+            chores.add(chore(new MvccCommand.Expire(), MvccCommand.LEVEL));
+        }
+        return chores;
+    }
+
+    @Override
+    public Forecast forecast() {
+        LeaseForecast leases = new LeaseForecast(keys);
+        return (command, timeMs) ->
+                leases.next(CommandCodec.decode(command, 0, command.length), timeMs);
     }
 
     private static Chore chore(Command command, int featureLevel) {

@@ -17,6 +17,7 @@ final class Cluster {
     final StateLimit limit;
     final FeatureLevelRaiser levelRaiser;
     final Upkeep upkeep;
+    final WriteQueue writes;
     final DiskPressure pressure;
     final PendingRequests requests;
     final SnapshotCoordinator snapshots;
@@ -53,10 +54,10 @@ final class Cluster {
                 new MemberCapabilities(raft.self(), options.capabilities(), raft.configuration());
         limit = new StateLimit(raft, machine, options.state(), capabilities::lowestLimit);
         levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
-        upkeep = new Upkeep(raft, machine, limit, levelRaiser);
+        upkeep = new Upkeep(raft, machine, limit, levelRaiser, now);
+        writes = new WriteQueue(raft, machine, levelRaiser, options, now);
         pressure = new DiskPressure(ports.storage(), raft, machine);
-        requests = new PendingRequests(
-                raft, machine, pressure, options.inboxBytes(), limit, levelRaiser, health);
+        requests = new PendingRequests(raft, machine, pressure, writes, limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         repair = new FileRepair(raft, disk, ports.storage(), snapshots, files);
         memoryBackup = new MemoryBackup(ports, raft, machine);

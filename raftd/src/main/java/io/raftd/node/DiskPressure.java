@@ -55,9 +55,13 @@ final class DiskPressure {
         return storage.isFull() && !(hasGrace && now - graceEnd < 0);
     }
 
+    /** Returns whether the disk is full only until the node's own files have given way. */
+    boolean isMakingRoom() {
+        return storage.isFull() && !isFull();
+    }
+
     /** Sets space aside for a proposal, if there is any. See {@link Storage#reserve}. */
     boolean reserve(long pending, long more) {
-        boolean makingRoom = storage.isFull() && !isFull();
-        return !makingRoom && storage.reserve(pending, more);
+        return !isMakingRoom() && storage.reserve(pending, more);
     }
 }

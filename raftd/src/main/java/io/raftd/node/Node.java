@@ -77,7 +77,6 @@ public final class Node {
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private TurnObserver observer = TurnObserver.NONE;
     private LostFiles.Listener fileListener = LostFiles.Listener.NONE;
-    private long inboxBytes;
     private @Nullable Cluster cluster;
     private @Nullable InputRouter router;
     private int priority = Priorities.DEFAULT;
@@ -178,21 +177,10 @@ public final class Node {
         }
     }
 
-    /**
-     * Queues an input for the next turn, and returns whether it was queued. A command is rejected
-     * if it would take the total size of the pending commands over the limit.
-     */
-    public boolean offer(Input input) {
-        if (input instanceof Input.Propose p) {
-            long pending = inboxBytes + (cluster == null ? 0 : cluster.requests.bytes());
-            if (pending > 0 && pending + p.bytes() > options.inboxBytes()) {
-                return false;
-            }
-            inboxBytes += p.bytes();
-        }
+    /** Queues an input for the next turn. */
+    public void offer(Input input) {
         inbox.add(input);
         observer.queued(input);
-        return true;
     }
 
     /** Sets the leader priority of this node. */
@@ -258,12 +246,12 @@ public final class Node {
         if (cluster != null) {
             cluster.raft.advance(now, wallMillis);
             cluster.health.advance(now);
+            cluster.writes.advance(now);
             cluster.pressure.advance(now, cluster.snapshots, cluster.repair.status());
         }
         for (Input next = inbox.poll(); next != null; next = inbox.poll()) {
             take(next);
         }
-        inboxBytes = 0;
         if (cluster != null) {
             turn(cluster);
         } else {
@@ -290,7 +278,11 @@ public final class Node {
         if (discovery != null && discovery.tick(now)) {
             c.autopilot.tick(discovery);
         }
-        c.upkeep.addTo(c.requests);
+        c.upkeep.addTo(c.requests, now);
+        Input admitted = c.writes.next();
+        if (admitted != null) {
+            observer.queued(admitted);
+        }
         c.requests.submit();
         ports.storage().reserve(c.raft.undurableBytes(), 0);
         Ready ready = c.raft.ready(!c.machine.hasBacklog());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *     the node waits for an existing cluster to add it. The list is ignored once the node belongs
  *     to a cluster.
  * @param inboxBytes the limit on the total size of pending commands. A command is pending until it
- *     has been answered and is also durable on disk. At the limit, new commands are rejected.
+ *     has been answered and is also durable on disk. At the limit, new commands wait.
  * @param snapshots when the node takes a snapshot automatically
  * @param capabilities the capabilities that the node reports in handshakes
  * @param state the size limit of the replicated state

@@ -13,7 +13,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Ready.ReadGrant;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.WireText;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,20 +26,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the client requests that a node has accepted, and answers each exactly once.
  *
- * <p>Requests are batched per turn (one iteration of the event loop). The commands of a turn are
- * proposed together, and each is answered when its entry is applied. Reads and membership changes
- * first wait for a read index. That is the leader's commit index at a time when the leader has
- * confirmed that it still leads. All reads and membership changes of a turn share one read index.
+ * <p>Requests are batched per turn (one iteration of the event loop). The commands that the
+ * {@link WriteQueue} admits in a turn are proposed together. Reads and membership changes first
+ * wait for a read index. That is the leader's commit index at a time when the leader has confirmed
+ * that it still leads. All reads and membership changes of a turn share one read index.
  */
 final class PendingRequests {
+    private static final Refusal MAKING_ROOM =
+            new Refusal(Reason.BUSY, "the leader is making room on its disk");
+
     private final Raft raft;
     private final AppliedState machine;
     private final DiskPressure disk;
-    private final long maxUndurableBytes;
     private final StateLimit limit;
-    private final WorkLimit work = new WorkLimit();
+    private final WriteQueue queue;
     private final List<Input.Propose> commands = new ArrayList<>();
-    private final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
+    private final ProposedCommands proposed;
     private final Map<Long, List<Waiting>> asked = new HashMap<>();
     private final PriorityQueue<Granted> granted =
             new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
@@ -49,14 +50,11 @@ final class PendingRequests {
     private List<Waiting> reads = new ArrayList<>();
     private @Nullable Transferring transferring;
     private long nextRead = 1;
-    private long bytes;
 
     /** The size of {@link #commands}, which the log does not know yet. */
     private long collectedBytes;
 
     private int unanswered;
-
-    private record Proposed(long index, long term, Input.Propose request) {}
 
     /**
      * A request that waits for a read index: either a read or a membership change. {@code serve}
@@ -74,14 +72,15 @@ final class PendingRequests {
             Raft raft,
             AppliedState machine,
             DiskPressure disk,
-            long maxUndurableBytes,
+            WriteQueue queue,
             StateLimit limit,
             FeatureLevelRaiser levelRaiser,
             MemberHealth health) {
         this.raft = raft;
         this.machine = machine;
         this.disk = disk;
-        this.maxUndurableBytes = maxUndurableBytes;
+        this.queue = queue;
+        this.proposed = new ProposedCommands(queue);
         this.limit = limit;
         this.levelRaiser = levelRaiser;
         this.changes = new MembershipChanges(raft, health, levelRaiser::heldBack, this::notLeader);
@@ -89,7 +88,7 @@ final class PendingRequests {
 
     /** Returns the total size of the accepted but unanswered commands, measured as log entries. */
     long bytes() {
-        return bytes + levelRaiser.bytes();
+        return queue.bytes() + levelRaiser.bytes();
     }
 
     /** Returns the number of unanswered reads. */
@@ -98,20 +97,43 @@ final class PendingRequests {
     }
 
     void add(Input.Propose request) {
-        List<ReplicaId> full = raft.diskSpace().blocking();
-        if (!raft.canPropose()) {
-            request.reply().refused(notLeader());
-        } else if (machine.isLoading()) {
-            refuse(request, Reason.BUSY, "the leader is still loading a snapshot");
-        } else if (!full.isEmpty()) {
-            refuse(request, Reason.NO_SPACE, noSpace(full));
-        } else if (raft.undurableBytes() > maxUndurableBytes) {
-            refuse(request, Reason.BUSY, "the disk of the leader cannot keep up");
+        if (refusal() != null || queue.offer(request)) {
+            propose(request);
+        }
+    }
+
+    /** Takes a command that has had its turn, or needs none. */
+    void propose(Input.Propose request) {
+        Refusal refusal = refusal();
+        if (refusal != null) {
+            request.reply().refused(refusal);
         } else if (levelRaiser.isNeeded(request)) {
             levelRaiser.await(request);
         } else {
             accept(request);
         }
+    }
+
+    boolean refusesWrites() {
+        return refusal() != null;
+    }
+
+    /** Returns why this node takes no command now, or null. */
+    private @Nullable Refusal refusal() {
+        if (!raft.canPropose()) {
+            return notLeader();
+        }
+        if (machine.isLoading()) {
+            return new Refusal(Reason.BUSY, "the leader is still loading a snapshot");
+        }
+        List<ReplicaId> full = raft.diskSpace().blocking();
+        if (!full.isEmpty()) {
+            return new Refusal(Reason.NO_SPACE, noSpace(full));
+        }
+        if (queue.isDiskBehind()) {
+            return new Refusal(Reason.BUSY, "the disk of the leader cannot keep up");
+        }
+        return disk.isMakingRoom() ? MAKING_ROOM : null;
     }
 
     private String noSpace(List<ReplicaId> full) {
@@ -123,27 +145,19 @@ final class PendingRequests {
     }
 
     private void accept(Input.Propose request) {
-        if (!work.admits(request.visits())) {
-            refuse(
-                    request,
-                    Reason.BUSY,
-                    "earlier transactions over many keys are still being applied");
-            return;
-        }
         if (!disk.reserve(raft.undurableBytes() + collectedBytes, request.bytes())) {
             if (disk.isFull()) {
                 refuse(request, Reason.NO_SPACE, noSpace(List.of(raft.self())));
             } else {
-                refuse(request, Reason.BUSY, "the leader is making room on its disk");
+                request.reply().refused(MAKING_ROOM);
             }
             return;
         }
-        Refusal full = limit.refusal(request, bytes, proposed.size() + commands.size());
+        Refusal full = limit.refusal(request, queue.bytes(), proposed.size() + commands.size());
         if (full == null) {
             commands.add(request);
-            work.add(request.visits());
             collectedBytes += request.bytes();
-            bytes += request.bytes();
+            queue.begin(request);
         } else {
             request.reply().refused(full);
         }
@@ -214,7 +228,7 @@ final class PendingRequests {
 
     /** Returns whether {@link #submit} has work to do right away. */
     boolean hasMoreToSubmit() {
-        return changes.hasConfirmed();
+        return changes.hasConfirmed() || queue.next() != null;
     }
 
     void add(Input.TransferLeadership request) {
@@ -258,6 +272,7 @@ final class PendingRequests {
     void submit() {
         changes.submit();
         levelRaiser.submit(this::notLeader).forEach(this::accept);
+        queue.admit(this::propose);
         if (!commands.isEmpty()) {
             if (raft.canPropose()) {
                 List<byte[]> encoded = new ArrayList<>(commands.size());
@@ -266,11 +281,11 @@ final class PendingRequests {
                 }
                 long index = raft.propose(encoded);
                 for (Input.Propose request : commands) {
-                    proposed.add(new Proposed(index++, raft.term(), request));
+                    proposed.add(index++, raft.term(), raft.clusterTimeMs(), request);
                 }
             } else {
                 for (Input.Propose request : commands) {
-                    release(request);
+                    queue.end(request, false);
                     request.reply().refused(notLeader());
                 }
             }
@@ -285,31 +300,7 @@ final class PendingRequests {
     }
 
     void applied(Entry e, Result result) {
-        Proposed next = proposed.peek();
-        if (next == null || next.index != e.index()) {
-            return;
-        }
-        finish();
-        if (next.term == e.term()) {
-            next.request.reply().done(result);
-        } else {
-            next.request.reply().refused(unknown());
-        }
-    }
-
-    private Proposed finish() {
-        Proposed first = proposed.remove();
-        release(first.request);
-        return first;
-    }
-
-    private void release(Input.Propose request) {
-        bytes -= request.bytes();
-        work.add(-request.visits());
-    }
-
-    private static Refusal unknown() {
-        return new Refusal(Reason.UNKNOWN, "leadership was lost after the write was accepted");
+        proposed.applied(e, result);
     }
 
     void granted(ReadGrant grant) {
@@ -340,8 +331,9 @@ final class PendingRequests {
         }
         changes.settle();
         boolean leads = raft.self().equals(raft.leader());
-        while (!proposed.isEmpty() && (!leads || proposed.element().term != raft.term())) {
-            finish().request.reply().refused(unknown());
+        proposed.keepOnly(leads ? raft.term() : 0);
+        if (queue.hasUrgent() && !limit.isNewLeader()) {
+            proposed.foresee(machine.state(), raft.commit());
         }
         if (transferring != null) {
             settle(transferring, leads);

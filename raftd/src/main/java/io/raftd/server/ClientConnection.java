@@ -194,7 +194,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                     ClientResponse.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
             return;
         }
-        int bytes = frame.prefix().rest() + fields * RequestFields.FIELD_BYTES;
+        // While a write waits for its turn, its header is in the heap both parsed and encoded.
+        int copy = Permissions.writes(request) ? frame.header().length : 0;
+        int bytes = frame.prefix().rest() + copy + fields * RequestFields.FIELD_BYTES;
         if (!refresh()) {
             return;
         }
@@ -405,8 +407,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     void expire(long now, NodeStatus status) {
         check = null;
         for (ClientRequest<?> pending : List.copyOf(waiting.values())) {
-            ClientResponse interim =
-                    pending.isPatient() ? pending.extend(now, service.appliedAt()) : null;
+            ClientResponse interim = pending.isPatient() ? service.extend(pending, now) : null;
             if (interim != null) {
                 stream(pending.id(), interim);
             }

@@ -17,6 +17,7 @@ import io.raftd.security.Credentials;
 import io.raftd.server.access.Authorizer;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
+import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -71,6 +72,8 @@ public final class ClientService implements AutoCloseable {
     private long announcedConfiguration;
     private long checkNumber;
     private long slices;
+    private long slicedAt;
+    private long applied;
     private long appliedAt;
 
     /**
@@ -106,12 +109,12 @@ public final class ClientService implements AutoCloseable {
         this.pools = pools;
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
-        appliedAt = ticker.nanoTime();
+        slicedAt = ticker.nanoTime();
+        appliedAt = slicedAt;
         answers = new MemorySemaphore(pools.answerBytes());
         authorizer()
                 .onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
-        local = new LocalRequests(
-                this, output(), pools.requests().nodeAccount("the etcd API"), pools.clients());
+        local = new LocalRequests(this, output(), pools.requests(), pools.clients());
         this.sweeping = loop.scheduleWithFixedDelay(
                         this::tick, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -162,6 +165,10 @@ public final class ClientService implements AutoCloseable {
         NodeStatus current = status.get();
         if (current.machine().slices() != slices) {
             slices = current.machine().slices();
+            slicedAt = now;
+        }
+        if (current.log().appliedIndex() != applied) {
+            applied = current.log().appliedIndex();
             appliedAt = now;
         }
         due.forEach(c -> c.expire(now, current));
@@ -174,9 +181,10 @@ public final class ClientService implements AutoCloseable {
         }
     }
 
-    /** Returns when the node was last seen to get further with a large entry. */
-    long appliedAt() {
-        return appliedAt;
+    /** See {@link ClientRequest#extend}. */
+    @Nullable
+    ClientResponse extend(ClientRequest<?> pending, long now) {
+        return pending.extend(now, slicedAt, appliedAt);
     }
 
     Check schedule(ClientConnection connection, long due) {

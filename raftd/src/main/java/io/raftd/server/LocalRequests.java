@@ -26,9 +26,15 @@ import java.util.Set;
  * that arrive on a client connection. Use this class only on the event loop.
  */
 public final class LocalRequests {
+    private static final int SMALL_BYTES = 16 << 10;
+
     private final ClientService service;
     private final ClientOutput output;
-    private final Pool.Account account;
+
+    /** Small requests have an account of their own, which large ones cannot exhaust. */
+    private final Pool.Account small;
+
+    private final Pool.Account large;
     private final ClientTable clients;
 
     /** The adapter counts each call itself, because one may take several requests. */
@@ -44,9 +50,9 @@ public final class LocalRequests {
         void receive(Response response, byte[] body);
     }
 
-    LocalRequests(
-            ClientService service, ClientOutput output, Pool.Account account, ClientTable clients) {
-        this.account = account;
+    LocalRequests(ClientService service, ClientOutput output, Pool requests, ClientTable clients) {
+        small = requests.nodeAccount("the etcd API");
+        large = requests.nodeAccount("the etcd API");
         this.clients = clients;
         this.service = service;
         this.output = output;
@@ -54,22 +60,25 @@ public final class LocalRequests {
 
     /** Answers a request with its denial, which counts in the metrics. */
     public void deny(Caller caller, Request request, Denial denial, Receiver receiver) {
-        arrival(caller, request, receiver).answer(ClientResponse.denied(denial));
+        arrival(caller, this, request, receiver).answer(ClientResponse.denied(denial));
     }
 
     public ClientMeter meter(Caller caller) {
         return clients.of(caller);
     }
 
-    /** Carries out a request that the authorizer has allowed. */
-    public void send(Caller caller, Request request, Receiver receiver) {
-        service.requests().execute(arrival(caller, request, receiver), request, Frame.EMPTY);
+    /** Carries out a request that the authorizer has allowed. See {@link RequestOrigin#client}. */
+    public void send(Caller caller, Object client, Request request, Receiver receiver) {
+        service.requests()
+                .execute(arrival(caller, client, request, receiver), request, Frame.EMPTY);
     }
 
     /** Answers once the store is recent enough for a read, which the caller then does itself. */
     public void barrier(Caller caller, Request read, boolean stale, Receiver receiver) {
         service.requests()
-                .barrier(service.arrival(new Origin(receiver), caller, 0, 0, read), stale);
+                .barrier(
+                        service.arrival(new Origin(this, small, receiver), caller, 0, 0, read),
+                        stale);
     }
 
     /** Records in the metrics a request that failed without having been sent. */
@@ -78,15 +87,17 @@ public final class LocalRequests {
                 .record(Response.newBuilder().setCode(code.number()), ns);
     }
 
-    private ClientRequest.Arrival arrival(Caller caller, Request request, Receiver receiver) {
-        return service.arrival(
-                new Origin(receiver), caller, 0, request.getSerializedSize(), request);
+    private ClientRequest.Arrival arrival(
+            Caller caller, Object client, Request request, Receiver receiver) {
+        int bytes = request.getSerializedSize();
+        Origin origin = new Origin(client, bytes <= SMALL_BYTES ? small : large, receiver);
+        return service.arrival(origin, caller, 0, bytes, request);
     }
 
     void expire(long now, NodeStatus status) {
         if (!waiting.isEmpty()) {
             // etcd's clients set deadlines of their own, and need no interim response.
-            waiting.forEach(pending -> pending.extend(now, service.appliedAt()));
+            waiting.forEach(pending -> service.extend(pending, now));
             waiting.stream()
                     .filter(pending -> pending.deadline() - now <= 0)
                     .toList()
@@ -96,10 +107,19 @@ public final class LocalRequests {
 
     private final class Origin implements RequestOrigin {
 
+        private final Object client;
+        private final Pool.Account account;
         private final Receiver receiver;
 
-        Origin(Receiver receiver) {
+        Origin(Object client, Pool.Account account, Receiver receiver) {
+            this.account = account;
+            this.client = client;
             this.receiver = receiver;
+        }
+
+        @Override
+        public Object client() {
+            return client;
         }
 
         @Override

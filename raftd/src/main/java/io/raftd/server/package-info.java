@@ -10,7 +10,7 @@
  *   <li>The server stops reading from a client that has too many pending requests or does not read
  *       its responses.
  *   <li>Reads fail with BUSY while the unsent responses of all connections are too large.
- *   <li>The node refuses commands while its input queue is full.
+ *   <li>Pending requests are charged to their clients, and refused if those have too many.
  * </ul>
  */
 @NullMarked

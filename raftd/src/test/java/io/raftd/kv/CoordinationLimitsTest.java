@@ -23,7 +23,6 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionResult;
-import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,16 +56,17 @@ class CoordinationLimitsTest {
     }
 
     private @Nullable Command upkeep(long nowMs, long maxState) {
-        StateMachine.Chore due = store.upkeep(nowMs, maxState, MvccCommand.LEVEL);
-        return due == null
-                ? null
-                : CommandCodec.decode(due.command(), 0, due.command().length).command();
+        return store.upkeep(nowMs, maxState, MvccCommand.LEVEL).stream()
+                .map(due -> CommandCodec.decode(due.command(), 0, due.command().length)
+                        .command())
+                .findFirst()
+                .orElse(null);
     }
 
     @Test
     void levelOneHasNoUpkeepAndStopsAtANewCommand() {
         KeyValueStore old = new KeyValueStore();
-        assertThat(old.upkeep(1_000_000, 8000, Configuration.NEWEST_LEVEL)).isNull();
+        assertThat(old.upkeep(1_000_000, 8000, Configuration.NEWEST_LEVEL)).isEmpty();
         assertThatIllegalStateException()
                 .isThrownBy(() -> old.apply(new TestLog().command(SessionStamp.NONE, new Expire())))
                 .withMessageContaining("feature level 2");

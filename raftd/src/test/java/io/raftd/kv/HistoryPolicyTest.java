@@ -59,8 +59,7 @@ class HistoryPolicyTest {
     }
 
     private void upkeep() {
-        StateMachine.Chore due = store.upkeep(log.timeMs, maxState, level);
-        if (due != null) {
+        for (StateMachine.Chore due : store.upkeep(log.timeMs, maxState, level)) {
             chores++;
             byte[] bytes = due.command();
             if (CommandCodec.decode(bytes, 0, bytes.length).command() instanceof TrimHistory trim) {
@@ -68,7 +67,7 @@ class HistoryPolicyTest {
             }
             neededLevel = Math.max(neededLevel, due.featureLevel());
             store.apply(log.entry(EntryType.COMMAND, due.command()));
-            assertThat(store.upkeep(log.timeMs, maxState, level)).isNull();
+            assertThat(store.upkeep(log.timeMs, maxState, level)).isEmpty();
         }
     }
 

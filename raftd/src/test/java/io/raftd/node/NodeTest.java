@@ -22,6 +22,7 @@ import io.raftd.node.port.Ports;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine.Result;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Event.RoleName;
@@ -86,7 +87,7 @@ class NodeTest {
     private long sequence;
 
     /** Adds the answer to {@link #answers}. */
-    private final class RecordingReply<T> implements Reply<T> {
+    private class RecordingReply<T> implements Reply<T> {
         @Override
         public void done(T value) {
             answers.add(value);
@@ -127,23 +128,30 @@ class NodeTest {
     }
 
     /** Proposes a put whose value has the given size. If the size is 0, proposes an increment. */
-    private boolean propose(int bytes) {
-        return propose(bytes, 0);
+    private void propose(int bytes) {
+        propose("client", bytes, 0, new RecordingReply<>());
     }
 
-    private boolean propose(int bytes, long visits) {
+    /** Proposes a put, and adds its client to {@link #answers} when it succeeds. */
+    private void propose(String client, int bytes, long visits) {
+        propose(client, bytes, visits, new RecordingReply<>() {
+            @Override
+            public void done(Result result) {
+                answers.add(client);
+            }
+        });
+    }
+
+    private void propose(String client, int bytes, long visits, Reply<Result> reply) {
         SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command command =
                 bytes == 0 ? new Command.Increment(KEY, 1) : new Command.Put(KEY, new byte[bytes]);
-        return node.offer(new Input.Propose(
-                CommandCodec.encode(new Proposal(stamp, command)),
-                1,
-                visits,
-                new RecordingReply<>()));
+        node.offer(new Input.Propose(
+                CommandCodec.encode(new Proposal(stamp, command)), 1, visits, client, reply));
     }
 
     private void increment() {
-        assertThat(propose(0)).isTrue();
+        propose(0);
     }
 
     @Case({"S2", "S18"})
@@ -212,7 +220,7 @@ class NodeTest {
     void refusesCommandsWhileDiskIsFull() {
         files.space().limit(files.used());
         for (int i = 0; i < 100 && !node.status().alarms().full(); i++) {
-            assertThat(propose(900)).isTrue();
+            propose(900);
             turn();
             runDiskJobs();
             turn();
@@ -264,37 +272,57 @@ class NodeTest {
         assertThat(answers).as("answer to the second request").containsExactly(Reason.NOT_LEADER);
     }
 
+    private void finish() {
+        for (int i = 0; i < 20; i++) {
+            turn();
+            runDiskJobs();
+        }
+    }
+
     @Test
-    void rejectsCommandsWhenInboxIsFull() {
-        assertThat(propose(2000))
-                .as("an empty inbox accepts even an oversized command")
-                .isTrue();
-        assertThat(propose(1)).as("the oversized command fills the inbox").isFalse();
+    void smallWriteWaitsForOneTurnOfAnUploader() {
+        for (int i = 0; i < 3; i++) {
+            propose("uploader", 2000, 0);
+        }
+        propose("bystander", 1, 0);
         turn();
-        assertThat(propose(1))
-                .as("a command counts against the limit until it is answered")
-                .isFalse();
-        runDiskJobs();
-        turn();
-        assertThat(answers).hasSize(1);
-        assertThat(propose(1)).isTrue();
+        assertThat(node.status().log().lastIndex())
+                .as("one command fills the inbox")
+                .isEqualTo(3);
+        finish();
+        assertThat(answers).containsExactly("uploader", "bystander", "uploader", "uploader");
     }
 
     @Test
     void costlyCommandsDoNotQueueUpBeforeCheapOnes() {
-        for (int round = 0; round < 2; round++) {
-            answers.clear();
-            propose(1, 2 * WorkLimit.MAX_VISITS);
-            propose(1, WorkLimit.MAX_VISITS / 2);
-            propose(1, 10);
-            propose(1, 0);
+        propose("deleter", 1, 1_000_000);
+        propose("deleter", 1, 1_000_000);
+        propose("bystander", 1, 10);
+        finish();
+        assertThat(answers).containsExactly("deleter", "bystander", "deleter");
+    }
+
+    @Test
+    void urgentCommandPassesAFullInbox() {
+        propose("uploader", 2000, 0);
+        propose("uploader", 2000, 0);
+        SessionStamp stamp = new SessionStamp(new UUID(2, 2), 1, 1, 0);
+        byte[] command = CommandCodec.encode(new Proposal(stamp, new Command.Increment(KEY, 1)));
+        node.offer(Input.Propose.urgent(command, 1, new RecordingReply<>()));
+        turn();
+        assertThat(node.status().log().lastIndex()).isEqualTo(4);
+    }
+
+    @Test
+    void waitingCommandsAreRefusedWhenTheLogStandsStill() {
+        propose("first", 700, 0);
+        propose("second", 700, 0);
+        for (int tenths = 0; tenths < 25; tenths++) {
             turn();
-            assertThat(answers).containsExactly(Reason.BUSY);
-            runDiskJobs();
-            for (int i = 0; i < 3; i++) {
-                turn();
-            }
-            assertThat(answers).hasSize(4).containsOnlyOnce(Reason.BUSY);
+            assertThat(answers).hasSize(tenths > 20 ? 1 : 0);
+            now += SECOND / 10;
         }
+        finish();
+        assertThat(answers).containsExactly(Reason.BUSY, "first");
     }
 }

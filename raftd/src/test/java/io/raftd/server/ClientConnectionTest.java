@@ -262,7 +262,15 @@ class ClientConnectionTest {
     }
 
     @Test
+    void readThatWaitsForEarlierEntriesIsNoLostQuorum() {
+        client.writeInbound(frame(1, get("k").setTimeoutMs(1), Frame.EMPTY));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+        expect(client, 1, ErrorCode.BUSY);
+    }
+
+    @Test
     void timeoutErrorDependsOnKindOfRequest() {
+        server.commitIndex = 17;
         client.writeInbound(frame(1, put(1, "k").setTimeoutMs(1), VALUE));
         client.writeInbound(frame(2, get("k").setTimeoutMs(1), Frame.EMPTY));
         client.writeInbound(frame(3, put(2, "k"), VALUE));

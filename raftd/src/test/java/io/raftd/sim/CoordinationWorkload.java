@@ -30,6 +30,7 @@ final class CoordinationWorkload {
     private final List<SimClient> clients = new ArrayList<>();
     private final List<SimWatcher> watchers = new ArrayList<>();
     private @Nullable HeavyClients heavy;
+    private long stalledUntil;
     private int nextValue;
 
     CoordinationWorkload(Simulator world, SeededRandom random) {
@@ -62,6 +63,15 @@ final class CoordinationWorkload {
 
     long watchedChanges() {
         return watchers.stream().mapToLong(SimWatcher::changes).sum();
+    }
+
+    /** Lets no node finish an entry for a while, as if that were very large. */
+    void stallApplying(long duration) {
+        stalledUntil = world.events().now() + duration;
+    }
+
+    boolean isApplyingStalled() {
+        return world.events().now() < stalledUntil;
     }
 
     void applied(Entry entry) {

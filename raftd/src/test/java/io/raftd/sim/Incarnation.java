@@ -434,10 +434,11 @@ final class Incarnation implements NodeHost {
             machine.waited();
         }
         requestTurn();
-        return node.offer(
+        node.offer(
                 input instanceof Input.ChangeMembers change
                         ? world.autopilot().requested(this, change)
                         : input);
+        return true;
     }
 
     private void decided(Event event) {

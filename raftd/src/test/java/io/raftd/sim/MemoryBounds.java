@@ -25,10 +25,10 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
     private static final int LARGEST_ENTRY = 8 << 10;
 
     /**
-     * The size of an upkeep command, which the store itself requests, for example to expire leases.
-     * A leader may propose one such command even if its inbox is full.
+     * The size of the two upkeep commands, which the store itself requests, for example to expire
+     * leases. A leader may propose them even if its inbox is full.
      */
-    private static final int UPKEEP_BYTES = Entry.HEADER + 51;
+    private static final int UPKEEP_BYTES = 2 * (Entry.HEADER + 51);
 
     private static final int KINDS = Message.class.getPermittedSubclasses().length;
 

@@ -76,7 +76,9 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         SimNode leader = random.withProbability(0.9) ? world.leader() : null;
         send(
                 leader == null ? world.anyNode(random) : leader,
-                reply -> new Input.Propose(encoded, MvccCommand.LEVEL, reply),
+                reply -> command instanceof Renew
+                        ? Input.Propose.urgent(encoded, MvccCommand.LEVEL, reply)
+                        : new Input.Propose(encoded, MvccCommand.LEVEL, reply),
                 (StateMachine.Result result) -> (CommandResult) result,
                 answered);
     }

@@ -497,7 +497,7 @@ public final class SimNode {
         }
     }
 
-    /** Passes an input to the node. Returns false if the process is down or rejects the input. */
+    /** Passes an input to the node. Returns false if the process is down. */
     public boolean offer(Input input) {
         if (process == null) {
             return false;

@@ -6,6 +6,7 @@ import io.raftd.capacity.work.Quota;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StoreProbe;
 import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.Renewed;
 import io.raftd.kv.command.Query;
 import io.raftd.node.Node;
 import io.raftd.node.port.StateMachine;
@@ -13,6 +14,10 @@ import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Entry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +37,10 @@ final class WatchedStore implements StateMachine {
     private boolean fresh;
 
     private @Nullable Quota turn;
+    private final Map<Foreseen, Renewed> foreseen = new HashMap<>();
     private long changesInTurn;
+
+    private record Foreseen(ByteBuffer command, long timeMs) {}
 
     WatchedStore(
             KeyValueStore store, Invariants.Watched watched, CoordinationWorkload coordination) {
@@ -57,6 +65,11 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public @Nullable CommandResult apply(Entry entry, Quota quota) {
+        if (coordination.isApplyingStalled()) {
+            quota.spend(1);
+            quota.suspend();
+            return null;
+        }
         if (fresh) {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
@@ -67,10 +80,36 @@ final class WatchedStore implements StateMachine {
         CommandResult result = store.apply(entry, quota);
         checkTurn(quota, changes.getAsLong());
         if (result != null) {
+            checkForecast(entry, result);
             watched.applied(entry, result, store.digest());
             coordination.history().check(watched.durableState().self().node(), store.reader());
         }
         return result;
+    }
+
+    @Override
+    public Forecast forecast() {
+        Forecast forecast = store.forecast();
+        return (command, timeMs) -> {
+            Result result = forecast.next(command, timeMs);
+            if (result instanceof Renewed renewed) {
+                foreseen.put(new Foreseen(ByteBuffer.wrap(command), timeMs), renewed);
+            }
+            return result;
+        };
+    }
+
+    private void checkForecast(Entry entry, CommandResult result) {
+        Renewed told = foreseen.isEmpty()
+                ? null
+                : foreseen.remove(
+                        new Foreseen(ByteBuffer.wrap(entry.payload()), entry.clusterTimeMs()));
+        Violation.unless(
+                told == null || result instanceof Renewed is && is.leases().equals(told.leases()),
+                "Lease: %s was answered with %s, but has the result %s",
+                entry,
+                told,
+                result);
     }
 
     /** Checks that a turn stays short. The node makes one quota for each turn. */
@@ -150,7 +189,7 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
+    public List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         return store.upkeep(
                 nowMs,
                 Math.min(maxStateBytes, 8 * coordination.historyBytes()),

@@ -6,9 +6,6 @@ package io.raftd.node.port;
  */
 @FunctionalInterface
 public interface Inbox {
-    /**
-     * Queues an input. Returns false and drops the input if the inbox has reached its byte limit.
-     * The limit applies only to client requests.
-     */
+    /** Queues an input. Returns false and drops the input if the node has stopped. */
     boolean offer(Input input);
 }

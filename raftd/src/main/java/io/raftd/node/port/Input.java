@@ -1,5 +1,6 @@
 package io.raftd.node.port;
 
+import io.raftd.capacity.work.Quota;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
@@ -52,11 +53,23 @@ public sealed interface Input {
      * @param featureLevel the feature level (the version of the log format) that all members must
      *     support to apply the command
      * @param visits how many keys the command visits, or 0 if its size bounds its work
+     * @param client who takes turns with other clients, such as a connection
      */
-    record Propose(byte[] command, int featureLevel, long visits, Reply<Result> reply)
+    record Propose(
+            byte[] command, int featureLevel, long visits, Object client, Reply<Result> reply)
             implements Request {
+        private enum Shared {
+            ORDINARY,
+            URGENT
+        }
+
         public Propose(byte[] command, int featureLevel, Reply<Result> reply) {
-            this(command, featureLevel, 0, reply);
+            this(command, featureLevel, 0, Shared.ORDINARY, reply);
+        }
+
+        /** Creates a proposal that need not wait for its turn, such as a lease's renewal. */
+        public static Propose urgent(byte[] command, int featureLevel, Reply<Result> reply) {
+            return new Propose(command, featureLevel, 0, Shared.URGENT, reply);
         }
 
         /** Creates a proposal for a command that every version of raftd supports. */
@@ -67,6 +80,15 @@ public sealed interface Input {
         /** Returns the size of the log entry that will hold the command. */
         public int bytes() {
             return Entry.HEADER + command.length;
+        }
+
+        /** Returns the work of storing and applying the command, in the unit of {@link Quota}. */
+        public long cost() {
+            return bytes() + visits * Quota.KEY;
+        }
+
+        public boolean isUrgent() {
+            return client == Shared.URGENT;
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.raftd.raft.model.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,16 +109,27 @@ public interface StateMachine {
     }
 
     /**
-     * Returns a maintenance command that the leader should propose now, such as one that expires
-     * leases. Returns null if no such command is due. The leader calls this often, once it has
-     * applied an entry of its own term.
+     * Returns the maintenance commands that the leader should propose now, such as one that expires
+     * leases. The leader calls this often, once it has applied an entry of its own term.
      *
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member
      * @param usableLevel the highest feature level that the command may need
      */
-    default @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
-        return null;
+    default List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
+        return List.of();
+    }
+
+    /** Begins a forecast at the first entry that is not completely applied. */
+    default Forecast forecast() {
+        return (command, clusterTimeMs) -> null;
+    }
+
+    /** Looks ahead at committed commands of the current term, without changing the state. */
+    interface Forecast {
+        /** Takes the next command, and returns its result if that is certain, or else null. */
+        @Nullable
+        Result next(byte[] command, long clusterTimeMs);
     }
 
     /** A maintenance command, and the feature level that it needs. */

@@ -26,7 +26,8 @@ public final class ClientRequest<T> implements Reply<T> {
         /** A write. It may still take effect after a timeout. */
         WRITE,
         /**
-         * A read. A timeout means that no leader was known, or that no quorum confirmed the read.
+         * A read. A timeout means that no leader was known, that no quorum confirmed the read, or
+         * that the node is busy with earlier entries.
          */
         READ,
         /** A request that involves only this node. A timeout means that the disk is slow. */
@@ -38,8 +39,8 @@ public final class ClientRequest<T> implements Reply<T> {
         SNAPSHOT
     }
 
-    public static final Refusal INBOX_FULL = new Refusal(
-            Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
+    public static final Refusal STOPPED =
+            new Refusal(Refusal.Reason.BUSY, "the node has stopped; nothing changed");
 
     /** How often within its timeout a patient request is checked for progress. */
     private static final int CHECKS = 4;
@@ -128,7 +129,7 @@ public final class ClientRequest<T> implements Reply<T> {
     /** Registers the request, and passes its input to the node. */
     public void submit(Inbox inbox, Input input) {
         if (await() && !inbox.offer(input)) {
-            refused(INBOX_FULL);
+            refused(STOPPED);
         }
     }
 
@@ -174,27 +175,28 @@ public final class ClientRequest<T> implements Reply<T> {
     /**
      * Restarts the timeout if a check is due and finds progress.
      *
-     * @param appliedAt when the node last got further with a large entry
+     * @param slicedAt when the node last got further with a large entry
+     * @param appliedAt when it last finished an entry, which brings a write closer to its turn
      * @return the interim response, or null if the deadline stays
      */
-    public @Nullable ClientResponse extend(long now, long appliedAt) {
+    public @Nullable ClientResponse extend(long now, long slicedAt, long appliedAt) {
         if (now - checkedAt < timeout() / CHECKS) {
             return null;
         }
-        boolean waitsForLog = kind == Kind.WRITE || kind == Kind.READ;
-        boolean progress = confirmed ? advanced : waitsForLog && appliedAt - checkedAt > 0;
+        boolean sliced = (isWrite() || kind == Kind.READ) && slicedAt - checkedAt > 0;
+        boolean progress = confirmed ? advanced : sliced || isWrite() && appliedAt - checkedAt > 0;
         checkedAt = now;
         advanced = false;
         if (!progress) {
             return null;
         }
         deadline = now + timeout();
+        String why = sliced
+                ? "the cluster is applying a large write"
+                : "the write is waiting for earlier ones";
         return ClientResponse.of(Response.newBuilder()
                 .setInterim(true)
-                .setMessage(
-                        confirmed
-                                ? "the node is reading many keys"
-                                : "the cluster is applying a large write"));
+                .setMessage(confirmed ? "the node is reading many keys" : why));
     }
 
     @Override
@@ -262,15 +264,22 @@ public final class ClientRequest<T> implements Reply<T> {
                 ClientResponse.failed(
                         ErrorCode.UNKNOWN_OUTCOME,
                         "the request was accepted, but its commit was not confirmed in time");
-            case READ ->
-                status.leader() == null
-                        ? ClientResponse.failed(ErrorCode.NO_LEADER, "no leader")
-                        : ClientResponse.failed(
-                                ErrorCode.NO_QUORUM, "no quorum to confirm the read");
+            case READ -> unconfirmed(status);
             case LOCAL ->
                 ClientResponse.failed(ErrorCode.FAILED, "the disk did not answer in time");
             case SNAPSHOT ->
                 ClientResponse.failed(ErrorCode.BUSY, "a snapshot is still in progress");
         };
+    }
+
+    private static ClientResponse unconfirmed(NodeStatus status) {
+        long next = status.log().appliedIndex() + 1;
+        if (status.leader() == null) {
+            return ClientResponse.failed(ErrorCode.NO_LEADER, "no leader");
+        }
+        return next <= status.log().commitIndex()
+                ? ClientResponse.failed(
+                        ErrorCode.BUSY, status.self().node() + " is still applying entry " + next)
+                : ClientResponse.failed(ErrorCode.NO_QUORUM, "no quorum to confirm the read");
     }
 }

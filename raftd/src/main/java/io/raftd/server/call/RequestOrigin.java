@@ -16,6 +16,11 @@ public interface RequestOrigin {
         ClientResponse cancel(long id);
     }
 
+    /** Returns what stands for the client's connection, when its writes take turns with others. */
+    default Object client() {
+        return this;
+    }
+
     ClientMeter meter();
 
     Watching watches();

@@ -77,8 +77,8 @@ public final class RenewalBatcher {
         inFlight++;
         byte[] command = CommandCodec.encode(
                 Proposal.checked(new MvccCommand.Renew(List.copyOf(batch.ids)), batch.checkedAt));
-        if (!inbox.offer(new Input.Propose(command, MvccCommand.LEVEL, batch))) {
-            batch.refused(ClientRequest.INBOX_FULL);
+        if (!inbox.offer(Input.Propose.urgent(command, MvccCommand.LEVEL, batch))) {
+            batch.refused(ClientRequest.STOPPED);
         }
     }
 

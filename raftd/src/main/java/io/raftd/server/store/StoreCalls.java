@@ -118,7 +118,14 @@ public record StoreCalls(
                     onRestored.accept(written);
                     return traced ? locate(written, node.get()) : written;
                 });
-        pending.submit(inbox, new Input.Propose(encoded, proposal.featureLevel(), visits, pending));
+        pending.submit(
+                inbox,
+                new Input.Propose(
+                        encoded,
+                        proposal.featureLevel(),
+                        visits,
+                        arrival.connection().client(),
+                        pending));
     }
 
     private static ClientResponse needsLevel(int level) {

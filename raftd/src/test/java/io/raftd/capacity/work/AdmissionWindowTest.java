@@ -1,0 +1,35 @@
+package io.raftd.capacity.work;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AdmissionWindowTest {
+    private static final long MILLISECOND = 1_000_000;
+    private static final long MIB = 1 << 20;
+
+    private long now = -5;
+    private final AdmissionWindow window = new AdmissionWindow(200 * MILLISECOND, now);
+
+    private long sizeAfterTwoSecondsAt(long bytesPerSecond) {
+        for (int i = 0; i < 200; i++) {
+            now += 10 * MILLISECOND;
+            window.finished(bytesPerSecond / 100, now);
+        }
+        return window.size(now);
+    }
+
+    @Test
+    void holdsWhatIsFinishedWithinTheHorizon() {
+        assertThat(sizeAfterTwoSecondsAt(100 * MIB)).isBetween(19 * MIB, 21 * MIB);
+        assertThat(sizeAfterTwoSecondsAt(10 * MIB)).isBetween(2 * MIB, 3 * MIB);
+        assertThat(sizeAfterTwoSecondsAt(0)).isEqualTo(MIB / 2);
+    }
+
+    @Test
+    void oneHugePieceOnlyDoublesIt() {
+        window.finished(1000 * MIB, now);
+        window.finished(1000 * MIB, now);
+        assertThat(window.size(now)).isEqualTo(MIB);
+    }
+}
