@@ -3,37 +3,44 @@ package io.raftctl.clients;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
-
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one client does at all nodes together. The rates are per second.
  *
  * @param name the name in its certificate, or empty if it goes by its host
  * @param hosts empty for the clients that the nodes' tables have no room for
+ * @param newConnections null if only nodes of 1.2.0 or older report this client
+ * @param receivedBytes what the nodes receive from it; null likewise
  */
 public record ClientRate(
         String name,
         List<String> hosts,
         long connections,
+        @Nullable Double newConnections,
         double reads,
         double writes,
+        @Nullable Double receivedBytes,
         double sentBytes,
         long watches,
         double refused) {
-    public static final Comparator<ClientRate> BUSIEST_FIRST =
-            Comparator.<ClientRate>comparingDouble(
-                            client -> client.reads + client.writes + client.refused)
-                    .thenComparingDouble(ClientRate::sentBytes)
-                    .reversed();
+    public static final Comparator<ClientRate> COSTLIEST_FIRST =
+            Comparator.comparingDouble(ClientRate::cost).reversed();
 
-    /** Returns the clients that are connected or were active, the busiest first. */
+    /** The bytes that a request counts as, and so does holding a connection for a second. */
+    private static final int UNIT_COST = 1 << 10;
+
+    private static final int NEW_CONNECTION_COST = 10 * UNIT_COST;
+
+    /** Returns the clients that are connected or were active, the costliest first. */
     public static List<ClientRate> of(Collection<NodeActivity> nodes) {
         Map<String, ClientRate> clients = new TreeMap<>();
         for (NodeActivity node : nodes) {
@@ -48,12 +55,12 @@ public record ClientRate(
                         node,
                         earlier.getOrDefault(now.getId(), Activity.Usage.getDefaultInstance()),
                         now);
-                if (rate.connections > 0 || rate.sentBytes > 0) {
+                if (rate.cost() > 0) {
                     clients.merge(rate.key(), rate, ClientRate::plus);
                 }
             }
         }
-        return clients.values().stream().sorted(BUSIEST_FIRST).toList();
+        return clients.values().stream().sorted(COSTLIEST_FIRST).toList();
     }
 
     private static ClientRate of(NodeActivity node, Activity.Usage before, Activity.Usage now) {
@@ -61,8 +68,14 @@ public record ClientRate(
                 now.getName(),
                 now.getHost().isEmpty() ? List.of() : List.of(now.getHost()),
                 now.getConnections(),
+                now.hasOpenedConnections()
+                        ? node.perSecond(now.getOpenedConnections() - before.getOpenedConnections())
+                        : null,
                 node.perSecond(now.getReads() - before.getReads()),
                 node.perSecond(now.getWrites() - before.getWrites()),
+                now.hasReceivedBytes()
+                        ? node.perSecond(now.getReceivedBytes() - before.getReceivedBytes())
+                        : null,
                 node.perSecond(now.getSentBytes() - before.getSentBytes()),
                 now.getWatches(),
                 node.perSecond(now.getRefused() - before.getRefused()));
@@ -76,11 +89,33 @@ public record ClientRate(
                         .sorted()
                         .toList(),
                 connections + other.connections,
+                sum(newConnections, other.newConnections),
                 reads + other.reads,
                 writes + other.writes,
+                sum(receivedBytes, other.receivedBytes),
                 sentBytes + other.sentBytes,
                 watches + other.watches,
                 refused + other.refused);
+    }
+
+    private static @Nullable Double sum(@Nullable Double one, @Nullable Double other) {
+        return one == null ? other : (Double) (one + orZero(other));
+    }
+
+    private static double orZero(@Nullable Double rate) {
+        return Objects.requireNonNullElse(rate, 0.0);
+    }
+
+    public double requests() {
+        return reads + writes + refused;
+    }
+
+    /** Returns its bytes in both directions, plus a charge for its requests and connections. */
+    public double cost() {
+        return orZero(receivedBytes)
+                + sentBytes
+                + UNIT_COST * (requests() + connections)
+                + NEW_CONNECTION_COST * orZero(newConnections);
     }
 
     /** Returns what tells this client from the others. */

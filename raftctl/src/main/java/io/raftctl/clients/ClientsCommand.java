@@ -37,10 +37,12 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
                                     ? String.join(",", client.hosts())
                                     : client.from()),
                     Column.of("CONNS", ClientRate::connections),
+                    Column.of("NEW/S", client -> rounded(client.newConnections())),
                     Column.of("READS/S", client -> Math.round(client.reads())),
                     Column.of("WRITES/S", client -> Math.round(client.writes())),
-                    Column.of("OUT/S", client -> Text.size(Math.round(client.sentBytes()))),
-                    Column.of("WATCHES", ClientRate::watches),
+                    Column.of("IN/S", client -> size(client.receivedBytes())),
+                    Column.of("OUT/S", client -> size(client.sentBytes())),
+                    Column.wide("WATCHES", ClientRate::watches),
                     Column.of("REFUSED/S", client -> Math.round(client.refused()))),
             ClientsCommand::json);
 
@@ -53,6 +55,8 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
                 "Show who uses the cluster, the busiest first",
                 "Measures for a second, at all nodes and over all protocols. A client goes by"
                         + " its user, the name in its certificate, or else its host."
+                        + " Clients are ranked by their bytes in both directions, plus 1 KiB for"
+                        + " each request and open connection, and 10 KiB for each new connection."
                         + " This command's own connections count too.");
         syntax.examples("raftctl clients", "raftctl clients -o json");
     }
@@ -113,12 +117,22 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
         listing.end(json -> json.strings("missingNodes", missing.keySet()));
     }
 
+    private static @Nullable Long rounded(@Nullable Double rate) {
+        return rate == null ? null : (Long) Math.round(rate);
+    }
+
+    private static @Nullable String size(@Nullable Double bytes) {
+        return bytes == null ? null : Text.size(Math.round(bytes));
+    }
+
     private static void json(Json json, ClientRate client) {
         json.put("name", client.name().isEmpty() ? null : client.name())
                 .strings("hosts", client.hosts())
                 .put("connections", client.connections())
+                .put("newConnectionsPerSecond", rounded(client.newConnections()))
                 .put("readsPerSecond", Math.round(client.reads()))
                 .put("writesPerSecond", Math.round(client.writes()))
+                .put("receivedBytesPerSecond", rounded(client.receivedBytes()))
                 .put("sentBytesPerSecond", Math.round(client.sentBytes()))
                 .put("watches", client.watches())
                 .put("refusedPerSecond", Math.round(client.refused()));

@@ -76,6 +76,7 @@ class ClientsIT {
             reader.join();
             assertThat(busiest.get("name").getAsString()).isEqualTo("web");
             assertThat(busiest.get("readsPerSecond").getAsLong()).isPositive();
+            assertThat(busiest.get("receivedBytesPerSecond").getAsLong()).isPositive();
             assertThat(busiest.get("watches").getAsLong()).isOne();
         }
         await().atMost(BOUND)

@@ -10,9 +10,10 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
-
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The dashboard's Clients view: who uses the cluster, the busiest first. */
 final class ClientsView implements View<ClientsView.Row> {
@@ -22,12 +23,15 @@ final class ClientsView implements View<ClientsView.Row> {
             GridColumn.left("NAME", 0, row -> row.client.nameText()),
             GridColumn.left("FROM", 0, row -> row.client.from()),
             GridColumn.right("CONNS", 3, row -> ShortText.grouped(row.client.connections())),
+            GridColumn.right("NEW/S", 4, row -> rate(row.client.newConnections())),
             GridColumn.right("READS/S", 0, row -> rate(row.client.reads())),
             GridColumn.right("WRITES/S", 0, row -> rate(row.client.writes())),
-            GridColumn.<Row>right("OUT/S", 2, row -> Text.size(Math.round(row.client.sentBytes())))
+            GridColumn.<Row>right("IN/S", 1, row -> size(row.client.receivedBytes()))
                     .atLeast(7),
-            GridColumn.right("WATCHES", 4, row -> ShortText.grouped(row.client.watches())),
-            GridColumn.<Row>right("REFUSED/S", 1, row -> rate(row.client.refused()))
+            GridColumn.<Row>right("OUT/S", 1, row -> size(row.client.sentBytes()))
+                    .atLeast(7),
+            GridColumn.right("WATCHES", 5, row -> ShortText.grouped(row.client.watches())),
+            GridColumn.<Row>right("REFUSED/S", 2, row -> rate(row.client.refused()))
                     .styled(row ->
                             row.client.refused() >= 0.5 ? CellStyle.WARNING : CellStyle.PLAIN));
 
@@ -56,14 +60,22 @@ final class ClientsView implements View<ClientsView.Row> {
                     .put(
                             "each second",
                             rate(client.reads()) + " reads, " + rate(client.writes()) + " writes, "
-                                    + rate(client.refused()) + " refused, "
-                                    + Phrases.size(Math.round(client.sentBytes())) + " out")
+                                    + rate(client.refused()) + " refused")
+                    .put(
+                            "bytes/s",
+                            size(client.receivedBytes()) + " in, " + size(client.sentBytes())
+                                    + " out")
+                    .put("connects/s", rate(client.newConnections()))
                     .build();
         }
     }
 
-    private static String rate(double perSecond) {
-        return ShortText.grouped(Math.round(perSecond));
+    private static String rate(@Nullable Double perSecond) {
+        return perSecond == null ? "-" : ShortText.grouped(Math.round(perSecond));
+    }
+
+    private static String size(@Nullable Double bytes) {
+        return bytes == null ? "-" : Text.size(Math.round(bytes));
     }
 
     @Override
@@ -76,9 +88,12 @@ final class ClientsView implements View<ClientsView.Row> {
     @Override
     public List<Order<Row>> orders() {
         return List.of(
-                new Order<>(
-                        "requests", Comparator.comparing(Row::client, ClientRate.BUSIEST_FIRST)),
+                new Order<>("cost", Comparator.comparing(Row::client, ClientRate.COSTLIEST_FIRST)),
+                Order.descending("requests", row -> row.client.requests()),
                 Order.descending("writes", row -> row.client.writes()),
+                Order.descending(
+                        "bytes in",
+                        row -> Objects.requireNonNullElse(row.client.receivedBytes(), 0.0)),
                 Order.descending("bytes out", row -> row.client.sentBytes()),
                 Order.descending("watches", row -> row.client.watches()),
                 Order.descending("connections", row -> row.client.connections()),

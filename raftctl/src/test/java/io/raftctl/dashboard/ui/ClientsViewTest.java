@@ -8,14 +8,19 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftd.protocol.wire.Activity;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the figures that the dashboard takes from the nodes' counters. */
 class ClientsViewTest {
     private final PollFixture cluster = new PollFixture(3);
     private final TestScreen screen =
             new TestScreen(TestScreen.plain(), new FakeActionRunner(), 100, 40);
+    private LongFunction<List<Activity.Usage>> others = seconds -> List.of();
 
     /** Reports the same counters for each node, as they are after some seconds. */
     private void poll(long seconds) {
@@ -44,6 +49,7 @@ class ClientsViewTest {
                 .setConnections(1)
                 .setReads(1000 * seconds);
         report.addClientsBuilder().setId(4).setHost("10.0.0.4").setReads(5);
+        report.addAllClients(others.apply(seconds));
         Poll poll = cluster.pass(1000).poll().poll();
         Map<String, Activity> reports = new HashMap<>();
         poll.cluster().nodes().forEach(node -> reports.put(NodeState.key(node), report.build()));
@@ -55,10 +61,34 @@ class ClientsViewTest {
         poll(50);
         poll(52);
         assertThat(screen.type("9").text())
-                .containsPattern("▸ evil\\S+\\[2J +10.0.0.3 +3 +3,000 +0 ")
-                .containsPattern("web +2 hosts +12 +0 +30 +0B +12 +0")
+                .containsPattern("▸ evil\\S+\\[2J +10.0.0.3 +3 +- +3,000 +0 ")
+                .containsPattern("web +2 hosts +12 +- +0 +30 +- +0B +12 +0")
                 .doesNotContain("10.0.0.4", "\033");
-        assertThat(screen.type("s").text()).contains("▸ web", "by writes");
+        assertThat(screen.type("ss").text()).contains("▸ web", "by writes");
+    }
+
+    /** The others make up to 1,000 small requests a second at each node. */
+    @ParameterizedTest
+    @CsvSource({
+        "uploader, 1, 0, 5000000, 0",
+        "lister, 1, 0, 0, 5000000",
+        "leaker, 2000, 0, 0, 0",
+        "reconnecter, 0, 200, 0, 0"
+    })
+    void heavyClientComesBeforeManySmallRequests(
+            String name, int connections, long opened, long received, long sent) {
+        others = seconds -> List.of(Activity.Usage.newBuilder()
+                .setId(5)
+                .setName(name)
+                .setConnections(connections)
+                .setOpenedConnections(connections + opened * seconds)
+                .setReceivedBytes(received * seconds)
+                .setSentBytes(sent * seconds)
+                .build());
+        poll(50);
+        poll(52);
+        assertThat(screen.type("9").text()).contains("▸ " + name);
+        assertThat(screen.type("s").text()).contains("▸ evil", "by requests");
     }
 
     @Test

@@ -16,6 +16,7 @@ public final class ClientMeter {
     private final Answers others = new Answers();
     private int connections;
     private int watches;
+    private long openedConnections;
     private long receivedBytes;
     private long sentBytes;
 
@@ -54,6 +55,7 @@ public final class ClientMeter {
 
     public void addConnections(int count) {
         connections += count;
+        openedConnections += Math.max(0, count);
     }
 
     public void addWatches(int count) {
@@ -87,6 +89,8 @@ public final class ClientMeter {
                 .setWrites(writes.served)
                 .setRefused(reads.refused + writes.refused + others.refused)
                 .setSentBytes(sentBytes)
+                .setReceivedBytes(receivedBytes)
+                .setOpenedConnections(openedConnections)
                 .build();
     }
 }

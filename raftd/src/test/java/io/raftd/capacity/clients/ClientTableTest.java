@@ -48,6 +48,17 @@ class ClientTableTest {
     }
 
     @Test
+    void reportsReceivedBytesAndConnectionsThatHaveEnded() {
+        ClientMeter meter = table.of(at(1));
+        Stream.of(1, -1, 1).forEach(meter::addConnections);
+        meter.received(500);
+        Activity.Usage usage = table.report().get(0);
+        assertThat(usage.getConnections()).isOne();
+        assertThat(usage.getOpenedConnections()).isEqualTo(2);
+        assertThat(usage.getReceivedBytes()).isEqualTo(500);
+    }
+
+    @Test
     void idleClientsMakeRoomAndTheRestSharesOneMeterWithoutLosingACount() {
         int clients = 3 * ClientTable.CAPACITY;
         for (int i = 0; i < clients; i++) {
