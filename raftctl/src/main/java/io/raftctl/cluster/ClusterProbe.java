@@ -193,13 +193,18 @@ public final class ClusterProbe implements Closeable {
 
     /**
      * Tries a linearizable read, and adds any failure to the view. Skips the read if the cluster is
-     * already known to be unavailable.
+     * already known to be unavailable, or its leader to be busy.
      */
-    public ClusterView checkService(ClusterView view, Duration timeout) {
-        if (view.health() == Health.UNAVAILABLE) {
+    public ClusterView checkService(ClusterView view, long maxLag, Duration timeout) {
+        if (view.health() == Health.UNAVAILABLE || view.isLeaderBusy()) {
             return view;
         }
         Outcome outcome = read(timeout);
+        if (outcome.code() == ErrorCode.BUSY) {
+            // The leader may have begun a large entry since the poll.
+            ClusterView later = tryView(maxLag, timeout);
+            return busy(later.isLeaderBusy() ? later : view, outcome.message());
+        }
         return outcome.ok() ? view : unserved(view, outcome.message());
     }
 
@@ -216,8 +221,17 @@ public final class ClusterProbe implements Closeable {
 
     /** Returns the view with one more problem: linearizable reads fail because of {@code cause}. */
     public static ClusterView unserved(ClusterView view, String cause) {
-        return view.with(new Reason(
-                Reason.Code.NOT_SERVING, view.leader(), "linearizable reads fail: " + cause));
+        return withFailedRead(view, Reason.Code.NOT_SERVING, "linearizable reads fail: " + cause);
+    }
+
+    /** Returns the view with one more problem: the leader has answered a read with BUSY. */
+    public static ClusterView busy(ClusterView view, String cause) {
+        return withFailedRead(view, Reason.Code.BUSY, view.leader() + " is busy: " + cause);
+    }
+
+    /** A leader that is busy with an entry has explained the failure already. */
+    private static ClusterView withFailedRead(ClusterView view, Reason.Code code, String message) {
+        return view.isLeaderBusy() ? view : view.with(new Reason(code, view.leader(), message));
     }
 
     /** Returns the status of one node. Fails if the node does not answer. */

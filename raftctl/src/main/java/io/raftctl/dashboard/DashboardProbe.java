@@ -125,6 +125,7 @@ final class DashboardProbe implements Closeable {
                         logs,
                         service.readUs(),
                         service.readError())
+                .withBusyLeader(service.busy())
                 .withLogDenial(logDenial)
                 .with(service.locks())
                 .with(activity, reading.lateMs());

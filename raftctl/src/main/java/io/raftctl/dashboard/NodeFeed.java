@@ -9,6 +9,7 @@ import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTailReader;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
@@ -46,10 +47,18 @@ final class NodeFeed {
             @Nullable String logDenial,
             @Nullable Activity activity) {}
 
-    /** Whether a leader serves reads. */
-    record Service(@Nullable Long readUs, @Nullable String readError, LockSurvey locks) {
+    /**
+     * Whether a leader serves reads.
+     *
+     * @param busy the message of a read that it was too busy for, which is no {@code readError}
+     */
+    record Service(
+            @Nullable Long readUs,
+            @Nullable String readError,
+            @Nullable String busy,
+            LockSurvey locks) {
         static final Service UNTRIED =
-                new Service(null, null, LockSurvey.failed("the cluster serves no reads"));
+                new Service(null, null, null, LockSurvey.failed("the cluster serves no reads"));
     }
 
     NodeFeed(ClusterProbe probe, Duration timeout) {
@@ -87,8 +96,12 @@ final class NodeFeed {
         long begin = System.nanoTime();
         Outcome outcome = probe.client().ask(leader.address(), BARRIER, timeout);
         long us = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin);
+        if (outcome.code() == ErrorCode.BUSY) {
+            return new Service(
+                    null, null, outcome.message(), LockSurvey.failed("the leader is busy"));
+        }
         if (!outcome.ok()) {
-            return new Service(null, outcome.message(), Service.UNTRIED.locks);
+            return new Service(null, outcome.message(), null, Service.UNTRIED.locks);
         }
         boolean hasLocks =
                 leader.status() != null && leader.status().getCoordination().getLocks() > 0;
@@ -96,7 +109,7 @@ final class NodeFeed {
             locks = LockSurvey.take(probe.client(), timeout);
             locksDueAt = System.nanoTime() + (locks.error() == null ? 0 : DENIAL_NS / 6);
         }
-        return new Service(us, null, hasLocks ? locks : LockSurvey.NONE);
+        return new Service(us, null, null, hasLocks ? locks : LockSurvey.NONE);
     }
 
     @Nullable
@@ -111,7 +124,8 @@ final class NodeFeed {
                 ? Service.UNTRIED
                 : fresh != null
                         ? fresh
-                        : new Service(null, lastService.readError, lastService.locks);
+                        : new Service(
+                                null, lastService.readError, lastService.busy, lastService.locks);
         return lastService;
     }
 }

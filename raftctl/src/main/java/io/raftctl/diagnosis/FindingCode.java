@@ -61,6 +61,8 @@ public enum FindingCode {
     /** A lagging member makes no progress. */
     STALLED(warning().as(SYMPTOM).from(Code.STALLED, ProblemAdvice::stalled)),
     TRANSFER_STALLED(warning().as(SYMPTOM)),
+    /** A node works on one large entry, or has no time for a read. */
+    BUSY(warning().as(SYMPTOM).from(Code.BUSY, ProblemAdvice::busy)),
     LAGGING(warning().as(SYMPTOM).from(Code.LAGGING, ProblemAdvice::behind)),
     /** A node still acts as the leader of an older term. */
     OLD_LEADER(warning().as(SYMPTOM)),

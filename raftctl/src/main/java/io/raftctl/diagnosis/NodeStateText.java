@@ -69,6 +69,9 @@ public final class NodeStateText {
         if (has(view, node, Reason.Code.STALLED)) {
             return "stalled";
         }
+        if (has(view, node, Reason.Code.BUSY)) {
+            return "busy";
+        }
         if (has(view, node, Reason.Code.LAGGING)) {
             return "lagging";
         }

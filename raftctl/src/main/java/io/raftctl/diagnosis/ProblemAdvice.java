@@ -59,6 +59,16 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
         return List.of(Step.run("elections", "history", "--since", "10m"));
     }
 
+    List<Step> busy() {
+        NodeView node = MemberLookup.subject(view, reason);
+        Status status = node == null ? null : node.status();
+        if (status == null || status.getBusyMs() == 0) {
+            return List.of(Step.run("clients"));
+        }
+        String entry = String.valueOf(status.getAppliedIndex() + 1);
+        return List.of(Step.run("log", "show", "--node", id(), "--from", entry, "--to", entry));
+    }
+
     List<Step> askDoctor() {
         return List.of(Step.run("doctor"));
     }

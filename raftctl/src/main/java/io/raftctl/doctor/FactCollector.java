@@ -74,7 +74,9 @@ final class FactCollector implements Closeable {
         }
         int last = polls.size() - 1;
         TimedView latest = polls.get(last);
-        polls.set(last, new TimedView(latest.atMs(), probe.checkService(latest.view(), timeout)));
+        polls.set(
+                last,
+                new TimedView(latest.atMs(), probe.checkService(latest.view(), maxLag, timeout)));
         return new ClusterFacts(
                 globals.machine().currentTimeMillis(),
                 polls,

@@ -113,6 +113,11 @@ final class HealthCheck implements DoctorCheck {
             case STALLED ->
                 withLag(finding, node.progress())
                         .with("elapsedMs", facts.now().pace(node).getStalledMs());
+            case BUSY ->
+                status.getBusyMs() == 0
+                        ? finding
+                        : finding.with("index", status.getAppliedIndex() + 1)
+                                .with("elapsedMs", status.getBusyMs());
             case DISK_STALLED -> finding.with("stalledMs", status.getDiskStalledMs());
             case ALARM -> withDisk(finding.with("alarms", status.getAlarmsList()), status);
             case LOW_DISK ->

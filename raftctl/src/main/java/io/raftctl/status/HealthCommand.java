@@ -77,7 +77,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             ClusterView view = local
                     ? ClusterView.ofNode(
                             probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
-                    : probe.checkService(probe.view(maxLag, timeout), timeout);
+                    : probe.checkService(probe.view(maxLag, timeout), maxLag, timeout);
             if (nagios) {
                 globals().output().print(nagiosLine(view), json -> jsonFields(json, view));
                 return nagiosCode(view);

@@ -58,7 +58,9 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
             globals()
                     .output()
                     .print(document(probe.checkService(
-                            probe.view(ClusterProbe.MAX_LAG, timeout), timeout)));
+                            probe.view(ClusterProbe.MAX_LAG, timeout),
+                            ClusterProbe.MAX_LAG,
+                            timeout)));
             return 0;
         }
     }
@@ -71,8 +73,8 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
         boolean screen =
                 globals().console().isTerminal("STDOUT") && !globals().format().isJson();
         while (true) {
-            StatusDocument status = document(
-                    probe.checkService(probe.tryView(ClusterProbe.MAX_LAG, timeout), timeout));
+            StatusDocument status = document(probe.checkService(
+                    probe.tryView(ClusterProbe.MAX_LAG, timeout), ClusterProbe.MAX_LAG, timeout));
             if (screen) {
                 output.write(CLEAR);
             }

@@ -91,7 +91,9 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 ClusterView seen = service
                         ? probe.trySettledView(pollTimeout)
                         : probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
-                ClusterView view = service ? probe.checkService(seen, pollTimeout) : seen;
+                ClusterView view = service
+                        ? probe.checkService(seen, ClusterProbe.MAX_LAG, pollTimeout)
+                        : seen;
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))
                         .toList();

@@ -98,6 +98,20 @@ class PollerTest {
     }
 
     @Test
+    void leaderThatIsTooBusyForAReadIsNotUnavailable() throws InterruptedException {
+        cluster.on(
+                OpCase.BARRIER,
+                (node, request, body) -> Answer.failed(ErrorCode.BUSY, "not applied in time"));
+        try (Poller poller = poller()) {
+            poller.start(queue);
+            Poll poll = await(each -> each.cluster().has(Reason.Code.BUSY));
+            assertThat(poll.cluster().reasons())
+                    .extracting(Reason::message)
+                    .containsExactly("n1 is busy: not applied in time");
+        }
+    }
+
+    @Test
     void reportsStatusWhenJournalAndLogAreUnavailable() throws InterruptedException {
         cluster.on(
                 OpCase.EVENTS_READ,

@@ -15,10 +15,13 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the output and exit codes of {@code raftctl doctor} against a fake cluster. */
 class DoctorCommandTest {
@@ -156,6 +159,33 @@ class DoctorCommandTest {
         Result result = cli().run("doctor", "-o", "jsonl", "--timeout", "5s");
         assertThat(result.exit()).isEqualTo(5);
         assertThat(codes(result)).containsExactly("NOT_SERVING");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "health", "doctor"})
+    void leaderThatBecomesBusyIsNamedWithItsEntry(String verb) {
+        AtomicLong busyMs = new AtomicLong();
+        change("n1", status -> status.setAppliedIndex(41).setBusyMs(busyMs.get()));
+        cluster.on(OpCase.BARRIER, (node, request, body) -> {
+            busyMs.set(3000);
+            return Answer.failed(ErrorCode.BUSY, "not applied in time");
+        });
+        Result result = cli().run(verb, "--timeout", "2s");
+        assertThat(result.exit()).isEqualTo(verb.equals("status") ? 0 : 5);
+        assertThat(result.out())
+                .startsWith("degraded: leader n1")
+                .contains("n1 is busy with entry 42");
+    }
+
+    @Test
+    void busyEntryExplainsTheSlowApplyingAndCanBeLookedAt() {
+        change("n1", status -> status.setAppliedIndex(41).setBusyMs(3000));
+        cluster.on(
+                OpCase.BARRIER,
+                (node, request, body) -> Answer.failed(ErrorCode.NO_QUORUM, "no quorum confirmed"));
+        assertThat(cli().run("doctor").out())
+                .contains("WARNING BUSY: n1", "log show --node n1 --from 42 --to 42")
+                .doesNotContain("NOT_SERVING", "SLOW_APPLY");
     }
 
     @Test

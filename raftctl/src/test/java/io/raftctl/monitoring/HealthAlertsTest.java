@@ -90,6 +90,7 @@ class HealthAlertsTest {
                                 .addBrokenLinksBuilder()
                                 .setDisk(n.all.get(2).getDisk())
                                 .setAddress(n.all.get(2).getAddress()));
+            case BUSY -> one("RaftdDegraded", n -> n.follower.setBusyMs(3000));
             case REBUILDING -> one("RaftdDegraded", n -> n.follower.setState("rebuilding"));
             case DAMAGED -> one("RaftdDegraded", n -> n.follower.setState("damaged"));
             case KEEPS_FAILING ->

@@ -101,6 +101,11 @@ final class AppliedState {
         return withinEntry;
     }
 
+    /** Returns the index of the entry that is partly applied, or 0. */
+    long unfinishedIndex() {
+        return withinEntry ? applied + 1 : 0;
+    }
+
     /** Returns how many turns have got further with a large entry without finishing it. */
     long slices() {
         return slices;

@@ -120,9 +120,11 @@ public record NodeStatus(
      * @param clusterTimeMs the cluster time. Leaders use this clock for the timestamps of log
      *     entries.
      * @param slices a count that rises while a large entry is being applied
+     * @param busyMs how long the node has worked on that entry, or 0 unless that is too long
      */
     public record MachineStatus(
             long slices,
+            long busyMs,
             long digest,
             long digestIndex,
             long appliedDigest,

@@ -21,12 +21,14 @@ final class StatusReader {
     private final NodeOptions options;
     private final Storage storage;
     private final DiskWatch disk;
+    private final EntryWatch entry;
 
     StatusReader(ReplicaId self, NodeOptions options, Storage storage, DiskWatch disk) {
         this.disk = disk;
         this.self = self;
         this.options = options;
         this.storage = storage;
+        entry = new EntryWatch(options.settings().patience());
     }
 
     NodeStatus withoutCluster(JoiningState joining, int priority) {
@@ -45,6 +47,7 @@ final class StatusReader {
                         Configuration.FIRST_LEVEL),
                 NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
+                        0,
                         0,
                         0,
                         0,
@@ -89,6 +92,7 @@ final class StatusReader {
                 c.snapshots.status(),
                 new NodeStatus.MachineStatus(
                         c.machine.slices(),
+                        entry.busyMs(c.machine.unfinishedIndex(), disk.now()),
                         c.machine.recordedDigest(),
                         c.machine.digestIndex(),
                         c.machine.appliedDigest(),

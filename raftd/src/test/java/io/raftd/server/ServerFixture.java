@@ -253,6 +253,7 @@ final class ServerFixture {
                         "cannot receive it"),
                 new NodeStatus.MachineStatus(
                         slices,
+                        0,
                         0xfeedL,
                         16,
                         0xbeefL,

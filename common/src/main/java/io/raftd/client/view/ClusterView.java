@@ -232,6 +232,12 @@ public record ClusterView(
         return node != null && node.isReachable() ? node : null;
     }
 
+    /** Returns whether the leader takes seconds to apply an entry, so that requests wait. */
+    public boolean isLeaderBusy() {
+        NodeView node = leaderNode();
+        return node != null && node.status() != null && node.status().getBusyMs() > 0;
+    }
+
     /**
      * Returns the quorum that would remain if the given node stopped. A voter counts as reachable
      * only if it is fit, and lags by at most {@code maxLag}. If those could not commit, for example

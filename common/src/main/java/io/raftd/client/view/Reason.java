@@ -65,7 +65,9 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** Files that a node needs for its next start are lost, and not yet written anew. */
         FILES_LOST,
         /** A running node has lost its data directory, and takes no part in the cluster. */
-        DIRECTORY_LOST;
+        DIRECTORY_LOST,
+        /** A node takes seconds to apply one entry, or the leader has no time for a read. */
+        BUSY;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.

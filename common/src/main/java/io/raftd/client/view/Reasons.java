@@ -173,6 +173,7 @@ final class Reasons {
             add(Code.REBUILDING, node, rebuilding(node));
         }
         reasons.addAll(StateSize.reasons(own));
+        checkBusy(status);
         checkLowDisk(status);
         own.forEach(this::checkAlarms);
         reasons.addAll(BackupAge.reasons(own));
@@ -183,6 +184,15 @@ final class Reasons {
     private void checkAlarms(Status node) {
         NodeAlarm.raised(node).forEach(alarm -> reasons.add(alarm.reason()));
         AutopilotTask.alarms(node).forEach(reasons::add);
+    }
+
+    private void checkBusy(Status node) {
+        if (node.getBusyMs() > 0) {
+            add(
+                    Code.BUSY,
+                    node.getNode(),
+                    node.getNode() + " is busy with entry " + (node.getAppliedIndex() + 1));
+        }
     }
 
     private void checkLowDisk(Status node) {
@@ -241,6 +251,7 @@ final class Reasons {
             add(Code.REBUILDING, node.id(), rebuilding(node.name()));
         }
         if (node.status() != null) {
+            checkBusy(node.status());
             checkLowDisk(node.status());
         }
     }

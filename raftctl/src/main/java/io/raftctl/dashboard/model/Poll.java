@@ -100,6 +100,14 @@ public record Poll(
                 activity, lateMs);
     }
 
+    /** Returns a copy of this poll that says why the leader had no time for a read, if so. */
+    public Poll withBusyLeader(@Nullable String cause) {
+        ClusterView view = cause == null ? cluster : ClusterProbe.busy(cluster, cause);
+        return new Poll(
+                timeMs, sightings, view, events, logs, logDenial, readUs, readError, locks,
+                activity, lateMs);
+    }
+
     /** Returns a copy of this poll that says why the user may not read the logs. */
     public Poll withLogDenial(@Nullable String denial) {
         return new Poll(

@@ -107,6 +107,7 @@ public final class StatusReport {
                 .setLeaderPriority(now.leadership().priority())
                 .setCommitIndex(log.commitIndex())
                 .setAppliedIndex(log.appliedIndex())
+                .setBusyMs(now.machine().busyMs())
                 .setOverdueEntries(gauges.overdueEntries())
                 .setFirstIndex(log.firstIndex())
                 .setLastIndex(log.lastIndex())
