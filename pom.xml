@@ -69,7 +69,7 @@
     <!-- Where the suite "upgrade" keeps the builds of the earlier releases. -->
     <released>${maven.multiModuleProjectDirectory}/target/released</released>
     <!-- The tags of the proofs that are suites of their own. -->
-    <long.proofs>etcd|gate|monitoring|mutants|packages|sizes|soak|upgrade</long.proofs>
+    <long.proofs>etcd|gate|load|monitoring|mutants|packages|sizes|soak|upgrade</long.proofs>
     <!-- mvn test runs the unit tests (*Test) without the tag "slow". mvn verify adds the tests with real processes
          (*IT) that have the tag "smoke". The suite "slow" runs the others. -->
     <unit.tags>!(slow | ${long.proofs})</unit.tags>

@@ -4,7 +4,7 @@ import io.raftd.cluster.TestHost;
 
 import java.nio.file.Path;
 
-/** Builds the libraries for LD_PRELOAD that change how a node's disk behaves. */
+/** Builds the libraries for LD_PRELOAD that change how the disk or the network behaves. */
 public final class Shims {
     private Shims() {}
 

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Nodes with default settings, and with heaps that fit a number of keys. */
-final class SizedCluster extends LiveCluster implements ProcessCluster {
+public final class SizedCluster extends LiveCluster implements ProcessCluster {
     /** Bounds a step that would otherwise hang for ever. */
-    static final Duration PATIENCE = Duration.ofMinutes(10);
+    public static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    private static final RelayNetwork.Quality NARROW =
-            new RelayNetwork.Quality(true, 2, 12_500_000);
+    public static final RelayNetwork.Quality NARROW = new RelayNetwork.Quality(true, 2, 12_500_000);
 
-    enum Hardware {
+    /** What the nodes run on. */
+    public enum Hardware {
         PLAIN,
         /** A node reads and writes 16 MB/s, and an fsync takes 10 ms more. */
         SLOW_DISK,
@@ -44,7 +44,8 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
     /** The nodes that must be running. */
     private final Set<String> running = new TreeSet<>();
 
-    SizedCluster(Path checkout, Path directory, int keys, Hardware hardware) throws IOException {
+    public SizedCluster(Path checkout, Path directory, int keys, Hardware hardware)
+            throws IOException {
         super(checkout);
         this.hardware = hardware;
         int heapMiB = Math.max(1024, keys / 250);
@@ -67,7 +68,7 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
     }
 
     /** Starts n1, n2 and n3, of which n1 leads. */
-    void form() {
+    public void form() {
         String seats = ids(3).stream()
                 .map(id -> id + "=" + advertised(id))
                 .collect(Collectors.joining(","));
@@ -81,7 +82,7 @@ final class SizedCluster extends LiveCluster implements ProcessCluster {
     }
 
     /** Returns the address at which peers and clients reach a node. */
-    String advertised(String id) {
+    public String advertised(String id) {
         return hardware == Hardware.SLOW_LINK ? network.address(id).toString() : get(id).address();
     }
 

@@ -193,12 +193,13 @@ public final class RelayNetwork implements AutoCloseable {
             return party.equals(node) || party.equals(dialler);
         }
 
-        /** Identifies the connecting party from its first bytes, and connects to the node. */
-        void identify(ByteBuf first) {
+        /** Identifies the party from its first bytes, and connects to the node from its address. */
+        void identify(ByteBuf first, InetSocketAddress from) {
             dialler = dialler(first);
             ChannelFuture dialled = new Bootstrap()
                     .group(loop)
                     .channel(NioSocketChannel.class)
+                    .localAddress(from.getAddress(), 0)
                     .option(ChannelOption.TCP_NODELAY, true)
                     .handler(new ChannelInitializer<Channel>() {
                         @Override
@@ -297,7 +298,7 @@ public final class RelayNetwork implements AutoCloseable {
                 return;
             }
             if (connection.dialler == null) {
-                connection.identify(bytes);
+                connection.identify(bytes, (InetSocketAddress) ctx.channel().remoteAddress());
             }
             Quality quality = connection.quality(this);
             long arrival = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(quality.delayMs);
