@@ -111,6 +111,7 @@ public final class ClientService implements AutoCloseable {
         clock = new RunningClock(ticker.nanoTime());
         slicedAt = ticker.nanoTime();
         appliedAt = slicedAt;
+        applied = status.get().log().appliedIndex();
         answers = new MemorySemaphore(pools.answerBytes());
         authorizer()
                 .onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));

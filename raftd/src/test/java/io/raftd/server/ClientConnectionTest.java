@@ -74,11 +74,23 @@ class ClientConnectionTest {
     }
 
     @Test
-    void answersBusyWhenInboxIsFull() {
-        server.inboxFull = true;
+    void patientWriteWaitsForItsTurnWhileEntriesAreApplied() {
+        client.writeInbound(frame(1, put(1, "k").setPatient(true), VALUE));
+        long now = server.nanoTime();
+        for (int i = 0; i < 10; i++) {
+            server.appliedIndex++;
+            now += ClientService.DEFAULT_TIMEOUT_NS / 2;
+            server.service.sweep(now);
+            assertThat(expect(client, 1, ErrorCode.OK).getInterim()).isTrue();
+        }
+    }
+
+    @Test
+    void answersBusyWhenTheNodeHasStopped() {
+        server.stopped = true;
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         expect(client, 1, ErrorCode.BUSY);
-        server.inboxFull = false;
+        server.stopped = false;
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         server.write(new CommandResult.Written(1, false, 0));
         expect(client, 1, ErrorCode.OK);
@@ -270,7 +282,7 @@ class ClientConnectionTest {
 
     @Test
     void timeoutErrorDependsOnKindOfRequest() {
-        server.commitIndex = 17;
+        server.appliedIndex = 18;
         client.writeInbound(frame(1, put(1, "k").setTimeoutMs(1), VALUE));
         client.writeInbound(frame(2, get("k").setTimeoutMs(1), Frame.EMPTY));
         client.writeInbound(frame(3, put(2, "k"), VALUE));

@@ -95,7 +95,7 @@ final class ServerFixture {
     final MemoryJournal journal = new MemoryJournal();
     long configurationIndex = 1;
     long slices;
-    boolean inboxFull;
+    boolean stopped;
     boolean diskFull;
     boolean diverged;
     long diskStalledMs;
@@ -132,7 +132,7 @@ final class ServerFixture {
 
     final StoreServices services = new StoreServices(
             store::query,
-            input -> !inboxFull && inputs.add(input),
+            input -> !stopped && inputs.add(input),
             this::status,
             () -> new MemoryPlan(1 << 30),
             () -> {});
@@ -149,6 +149,7 @@ final class ServerFixture {
      * If it is set, the log is committed so far, and the configuration has {@link #usableLevel}.
      */
     long commitIndex = -1;
+    long appliedIndex = 17;
 
     ServerFixture() {
         this(false);
@@ -166,7 +167,7 @@ final class ServerFixture {
                 pools,
                 List.of());
         RequestDispatcher requests = new RequestDispatcher(
-                input -> !inboxFull && inputs.add(input),
+                input -> !stopped && inputs.add(input),
                 report,
                 () -> new FeatureLevels(Configuration.FIRST_LEVEL, usableLevel),
                 services,
@@ -229,7 +230,7 @@ final class ServerFixture {
                 MemberState.MEMBER,
                 new UUID(1, 2),
                 new NodeStatus.Leadership(RoleName.LEADER, 3, N1, leader, 50),
-                new LogPosition(1, 20, 3, 19, commitIndex < 0 ? 18 : commitIndex, 17),
+                new LogPosition(1, 20, 3, 19, commitIndex < 0 ? 18 : commitIndex, appliedIndex),
                 new NodeStatus.Membership(
                         configurationIndex,
                         commitIndex < 0 ? configuration : configuration.atLevel(usableLevel),
