@@ -98,6 +98,10 @@ public final class NodeTls {
         restartWarnings();
     }
 
+    public HandshakeQueue handshakes() {
+        return queue;
+    }
+
     public boolean acceptsPlain() {
         return accepted.plain;
     }
@@ -186,14 +190,13 @@ public final class NodeTls {
      * future has succeeded. The future may never complete if the connection closes.
      *
      * @param selector chooses among the offered ALPN names, on the thread for cryptography
-     * @param urgent whether this handshake may overtake others
      */
     public Future<Credentials> accept(
-            Channel channel, Function<List<String>, String> selector, boolean urgent) {
+            Channel channel, Function<List<String>, String> selector, HandshakeQueue.Kind kind) {
         SSLEngine engine = certificate.inUse().server().newUnverifiedEngine(accepted.tlsVersions);
         engine.setHandshakeApplicationProtocolSelector(
                 (unused, offered) -> selector.apply(offered));
-        return secure(channel, engine, Side.CLIENT, urgent);
+        return secure(channel, engine, Side.CLIENT, kind);
     }
 
     /**
@@ -206,15 +209,15 @@ public final class NodeTls {
                 .inUse()
                 .forPeers()
                 .newClientEngine(host, TlsCredentials.PEER_ALPN, TlsCredentials.ALPN);
-        return secure(channel, engine, Side.SERVER, true);
+        return secure(channel, engine, Side.SERVER, null);
     }
 
     private Future<Credentials> secure(
-            Channel channel, SSLEngine engine, Side other, boolean urgent) {
-        Executor executor = queue.executorFor(channel, urgent);
+            Channel channel, SSLEngine engine, Side other, HandshakeQueue.@Nullable Kind kind) {
+        Executor executor = queue.executorFor(channel, kind);
         SslHandler handler = new SslHandler(engine, executor);
         if (other == Side.CLIENT) {
-            // The listener has its own timeout, which leaves out the node's pauses.
+            // The listener has its own timeout, which leaves out the node's pauses and queue.
             handler.setHandshakeTimeoutMillis(0);
         }
         Promise<Credentials> result = channel.eventLoop().newPromise();
@@ -367,7 +370,7 @@ public final class NodeTls {
     private void recheck(Predicate<Admitted> which, Instant now) {
         thread.execute(() -> admitted.forEach((channel, facts) -> {
             if (which.test(facts)) {
-                queue.executorFor(channel, true).execute(() -> recheck(channel, facts, now));
+                thread.execute(() -> recheck(channel, facts, now));
             }
         }));
     }

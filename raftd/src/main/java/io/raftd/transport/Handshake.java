@@ -41,7 +41,10 @@ import org.jspecify.annotations.Nullable;
 final class Handshake extends SimpleChannelInboundHandler<Frame> {
     static final long TIMEOUT_MS = 5000;
 
-    /** The timeout passes in steps, so a pause of this node costs the other side only one step. */
+    /**
+     * The timeout passes in steps, so a pause of this node costs the other side only one step. A
+     * step does not count while the connection waits for this node's cryptography.
+     */
     private static final long STEP_MS = 500;
 
     private final Listener listener;
@@ -71,12 +74,15 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     }
 
     private void checkTimeout(ChannelHandlerContext ctx) {
-        waitedMs += STEP_MS;
+        NodeTls tls = listener.local.tls();
+        if (tls == null || !tls.handshakes().holds(ctx.channel())) {
+            waitedMs += STEP_MS;
+        }
         if (waitedMs < TIMEOUT_MS) {
             checkLater(ctx);
         } else if (loggingIn) {
             RejectHandler.send(ctx.channel(), ErrorCode.BUSY, "too many logins are waiting");
-        } else if (caller == null && listener.local.tls() != null) {
+        } else if (caller == null && tls != null) {
             // A plain refusal would tell a slow caller that this node does not use TLS.
             ctx.close();
         } else {

@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.Credentials;
 import io.raftd.security.Logins;
+import io.raftd.security.NodeTls;
 import io.raftd.transport.accept.HttpClients;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.transport.accept.UnidentifiedConnections;
@@ -112,8 +113,11 @@ public final class Listener {
         this.admission = admission;
         this.claim = claim;
         links.learnClaimsFrom(() -> claim.stands(sockets.loop().ticker().nanoTime()));
+        NodeTls tls = local.tls();
         unidentified = new UnidentifiedConnections(
-                admission.maxUnidentified(), sockets.loop().ticker());
+                admission.maxUnidentified(),
+                tls == null ? null : tls.handshakes(),
+                sockets.loop().ticker());
         // A relayed connection takes a second file descriptor, from the node's reserve.
         int relayed =
                 Math.min(Relays.MAX_CONNECTIONS, (int) admission.connections().limit() / 8);
@@ -163,11 +167,11 @@ public final class Listener {
     }
 
     private void accept(Channel accepted) {
-        boolean urgent = unidentified.add(accepted);
+        unidentified.add(accepted);
         sockets.own(accepted)
                 .pipeline()
                 .addLast(new ProtocolDetector(
-                        local.tls(), admission.audit(), urgent, http, this::admitHttpClient))
+                        local.tls(), admission.audit(), http, this::admitHttpClient))
                 .addLast(new FrameDecoder(FrameLimits.FIRST, clientBudget))
                 .addLast(new FrameEncoder())
                 .addLast(new Handshake(this))

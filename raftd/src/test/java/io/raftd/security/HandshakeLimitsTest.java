@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.Promise;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that unauthenticated connections can neither fill memory nor starve other handshakes. */
+/** Checks that unauthenticated connections cannot fill memory. */
 class HandshakeLimitsTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
 
@@ -26,17 +23,5 @@ class HandshakeLimitsTest {
         }
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
         assertThat(channel.isOpen()).isEqualTo(authenticated);
-    }
-
-    @Test
-    void urgentAndOrdinaryTasksTakeTurns() {
-        List<Runnable> thread = new ArrayList<>();
-        HandshakeQueue queue = new HandshakeQueue(thread::add);
-        StringBuilder order = new StringBuilder();
-        for (char kind : "ooooUU".toCharArray()) {
-            queue.executorFor(channel, kind == 'U').execute(() -> order.append(kind));
-        }
-        thread.forEach(Runnable::run);
-        assertThat(order).hasToString("UoUooo");
     }
 }

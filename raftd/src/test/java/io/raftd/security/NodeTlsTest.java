@@ -59,7 +59,7 @@ class NodeTlsTest {
         Connection(NodeTls tls, SSLEngine engine) {
             connections.add(this);
             caller = engine.getUseClientMode()
-                    ? tls.accept(node, offered -> offered.get(0), false)
+                    ? tls.accept(node, offered -> offered.get(0), HandshakeQueue.Kind.NATIVE)
                     : tls.connect(node, "n1.example");
             other.pipeline().addLast(new SslHandler(engine));
             exchange();

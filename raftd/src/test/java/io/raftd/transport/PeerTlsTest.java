@@ -3,6 +3,7 @@ package io.raftd.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.raft.model.Message;
@@ -10,6 +11,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.CertificateRule;
+import io.raftd.security.HandshakeQueue;
 import io.raftd.security.NodeCertificate;
 import io.raftd.security.NodeTls;
 import io.raftd.security.PeerAdmission;
@@ -31,6 +33,8 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,5 +187,31 @@ class PeerTlsTest {
         assertRefused(n2, n1, "requires TLS");
         assertThat(n1.met).isEmpty();
         assertThat(n2.met).isEmpty();
+    }
+
+    @Test
+    void onlyTheOtherSidesOwnDelayCountsTowardsTheTimeout() throws IOException {
+        NodeTls tls = ofNode("n2");
+        TestNode node = start(SampleMessages.N2, tls);
+        Semaphore busy = new Semaphore(0);
+        handshakes.execute(busy::acquireUninterruptibly);
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.freezeTime();
+        channel.pipeline().addLast(new Handshake(node.listener));
+        tls.handshakes().executorFor(channel, HandshakeQueue.Kind.OTHER).execute(() -> {});
+        passTimeout(channel);
+        busy.release();
+        assertThat(channel.isOpen()).isTrue();
+
+        await().atMost(SOON).until(() -> !tls.handshakes().holds(channel));
+        passTimeout(channel);
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    private static void passTimeout(EmbeddedChannel channel) {
+        for (long ms = 0; ms < Handshake.TIMEOUT_MS; ms += 100) {
+            channel.advanceTimeBy(100, TimeUnit.MILLISECONDS);
+            channel.runPendingTasks();
+        }
     }
 }

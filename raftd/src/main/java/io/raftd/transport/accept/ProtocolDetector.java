@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.Credentials;
+import io.raftd.security.HandshakeQueue;
 import io.raftd.security.NodeTls;
 import io.raftd.security.Rights;
 import io.raftd.tls.AccessRole;
@@ -56,7 +57,6 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
 
     private final @Nullable NodeTls tls;
     private final @Nullable AuditTrail audit;
-    private final boolean urgent;
     private final @Nullable HttpClients http;
     private final Gate gate;
 
@@ -72,19 +72,15 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
     /**
      * Creates a detector.
      *
-     * @param urgent whether this connection's TLS handshake may run before other handshakes that
-     *     are waiting
      * @param http the receiver of HTTP connections, or null if the node serves none
      */
     public ProtocolDetector(
             @Nullable NodeTls tls,
             @Nullable AuditTrail audit,
-            boolean urgent,
             @Nullable HttpClients http,
             Gate gate) {
         this.audit = audit;
         this.tls = tls;
-        this.urgent = urgent;
         this.http = http;
         this.gate = gate;
     }
@@ -95,7 +91,8 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         if (caller == null && in.isReadable()) {
             if (tls != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
                 secured = true;
-                caller = tls.accept(ctx.channel(), this::selectProtocol, urgent);
+                caller =
+                        tls.accept(ctx.channel(), this::selectProtocol, HandshakeQueue.Kind.of(in));
                 caller.addListener(done -> detect(ctx));
                 ctx.pipeline().fireChannelRead(in);
                 return;

@@ -1,8 +1,10 @@
 package io.raftd.transport.accept;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.security.Credentials;
+import io.raftd.security.HandshakeQueue;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,40 +21,44 @@ import org.slf4j.LoggerFactory;
  * Limits the number of accepted connections that have not finished their handshake. When the limit
  * is exceeded, this class finds the remote host that has the most such connections, and closes the
  * oldest of that host's connections. A host that floods the node therefore cannot displace the
- * handshakes of other hosts. Use this class only on the event loop.
+ * handshakes of other hosts. But while over a quarter of the places wait for a TLS handshake to
+ * begin, the last of those is closed, so that no work is lost. Use this class only on the event
+ * loop.
  */
 public final class UnidentifiedConnections {
     private static final Logger log = LoggerFactory.getLogger(UnidentifiedConnections.class);
     private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
-    /** A host with more unfinished handshakes than this counts as flooding. */
-    private static final int FLOOD = 16;
-
     private final int limit;
+    private final @Nullable HandshakeQueue queue;
     private final Ticker clock;
     private final Map<Channel, String> hosts = new HashMap<>();
     private final Map<String, Set<Channel>> byHost = new LinkedHashMap<>();
     private long nextWarningAt;
 
-    public UnidentifiedConnections(int limit, Ticker clock) {
+    /** {@code queue} is null on a node without TLS. */
+    public UnidentifiedConnections(int limit, @Nullable HandshakeQueue queue, Ticker clock) {
+        this.queue = queue;
         this.clock = clock;
         this.limit = limit;
         nextWarningAt = clock.nanoTime();
     }
 
-    /** Adds a connection. Returns false if its host is flooding the node. */
-    public boolean add(Channel channel) {
+    public void add(Channel channel) {
         String host = Credentials.hostOf(channel);
-        Set<Channel> ofHost = byHost.computeIfAbsent(host, unused -> new LinkedHashSet<>());
-        ofHost.add(channel);
+        byHost.computeIfAbsent(host, unused -> new LinkedHashSet<>()).add(channel);
         hosts.put(channel, host);
         channel.closeFuture().addListener(closed -> remove(channel));
         if (hosts.size() > limit) {
-            evict(Collections.max(byHost.values(), Comparator.comparingInt(Set::size))
-                    .iterator()
-                    .next());
+            Channel last = queue == null ? null : queue.lastBeyond(limit / 4);
+            evict(last == null ? oldestOfLargestHost() : last);
         }
-        return ofHost.size() <= FLOOD;
+    }
+
+    private Channel oldestOfLargestHost() {
+        return Collections.max(byHost.values(), Comparator.comparingInt(Set::size))
+                .iterator()
+                .next();
     }
 
     public void remove(Channel channel) {
@@ -72,6 +79,15 @@ public final class UnidentifiedConnections {
                     hosts.get(channel));
         }
         remove(channel);
-        channel.close();
+        closeAtOnce(channel);
+    }
+
+    /**
+     * Frees a connection's file descriptor now. An ordinary close waits for seconds if TLS cannot
+     * send its last alert, because the other side reads nothing or a task is still in the queue.
+     */
+    public static void closeAtOnce(Channel channel) {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        (first == null ? channel : first).close();
     }
 }

@@ -98,7 +98,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
                                 .addLast(
                                         new Cutter(),
                                         new ProtocolDetector(
-                                                null, null, true, rpc::serve, (any, who) -> null));
+                                                null, null, rpc::serve, (any, who) -> null));
                     }
                 })
                 .bind("127.0.0.1", 0)
