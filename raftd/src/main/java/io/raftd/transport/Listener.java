@@ -238,7 +238,7 @@ public final class Listener {
      */
     @Nullable
     String admitClient(Channel accepted, Pool.Account account, boolean named) {
-        if (!account.take(1)) {
+        if (!account.takePlace(() -> UnidentifiedConnections.closeAtOnce(accepted))) {
             return account.refusal();
         }
         accepted.config()
@@ -246,7 +246,7 @@ public final class Listener {
                 .maxMessagesPerRead(CLIENT_READS);
         clients.put(accepted, named);
         accepted.closeFuture().addListener(closed -> {
-            account.release(1);
+            account.leavePlace();
             clients.remove(accepted);
         });
         return null;

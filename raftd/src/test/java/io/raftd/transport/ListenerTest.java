@@ -284,6 +284,20 @@ class ListenerTest {
     }
 
     @Test
+    void hostWithAllConnectionsGivesWayToAnother() throws IOException {
+        for (int i = 1; i < TestNode.MAX_CLIENTS; i++) {
+            dial().send(TestClient.hello()).frame();
+        }
+        TestClient newest = dial().send(TestClient.hello());
+        newest.frame();
+        try (TestClient other = new TestClient(node.address(), "127.0.0.2")) {
+            assertThat(other.send(TestClient.hello()).frame().kind()).isEqualTo(FrameKind.WELCOME);
+            assertThatThrownBy(newest::frame).isInstanceOf(EOFException.class);
+            assertRefused(ErrorCode.BUSY, "3 of 3 are in use", dial().send(TestClient.hello()));
+        }
+    }
+
+    @Test
     void httpClientsShareTheLimitOfClients() throws IOException {
         AtomicInteger served = new AtomicInteger();
         node.onLoop(() -> {

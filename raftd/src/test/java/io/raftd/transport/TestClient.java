@@ -23,6 +23,11 @@ final class TestClient implements AutoCloseable {
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
 
     TestClient(InetSocketAddress address) throws IOException {
+        this(address, "127.0.0.1");
+    }
+
+    TestClient(InetSocketAddress address, String from) throws IOException {
+        socket.bind(new InetSocketAddress(from, 0));
         socket.connect(address, TIMEOUT_MS);
         socket.setSoTimeout(TIMEOUT_MS);
     }

@@ -6,10 +6,13 @@ import io.raftd.security.Credentials;
 import io.raftd.security.Rights;
 import io.raftd.text.Phrases;
 import io.raftd.tls.AccessRole;
-
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A limited resource that the clients of a node share, so that none of them can take all of it.
@@ -19,6 +22,9 @@ import java.util.function.LongSupplier;
  * times what would stay free, and a certificate or user 7 times. The last sixteenth of the pool is
  * kept for other nodes and for admins who have proved it. Connections that use very little memory
  * may take half of it, so that a client without a certificate can still make a small call.
+ *
+ * <p>A leaked connection never ends by itself, so when connections run out, the host that has the
+ * most {@linkplain Account#takePlace gives way}.
  */
 public final class Pool {
     private static final int CONNECTION_TO_FREE = 3;
@@ -30,6 +36,10 @@ public final class Pool {
     private final LongSupplier limits;
     private final boolean inBytes;
     private final Map<String, Client> clients = new HashMap<>();
+
+    /** The accounts that have a place, by host and from the oldest to the newest. */
+    private final Map<String, Deque<Account>> places = new HashMap<>();
+
     private long current;
     private long used;
     private long refusals;
@@ -51,7 +61,11 @@ public final class Pool {
     }
 
     public static Pool ofCount(String name, long limit) {
-        return new Pool(name, () -> limit, false);
+        return ofCount(name, () -> limit);
+    }
+
+    static Pool ofCount(String name, LongSupplier limit) {
+        return new Pool(name, limit, false);
     }
 
     /**
@@ -72,10 +86,11 @@ public final class Pool {
     public Account account(Credentials caller) {
         Credentials.Certified certificate = caller.certificate();
         if (certificate == null) {
-            return new Account("clients on " + caller.host(), false, false);
+            return new Account(caller.host(), "clients on " + caller.host(), false, false);
         }
         Rights rights = caller.fixedRights();
         return new Account(
+                caller.host(),
                 "certificate '" + certificate.name().getName() + "'",
                 true,
                 rights != null && rights.role() == AccessRole.ADMIN);
@@ -83,7 +98,7 @@ public final class Pool {
 
     /** Opens an account for work that this node or another does on behalf of many clients. */
     public Account nodeAccount(String description) {
-        return new Account(description, false, true);
+        return new Account(null, description, false, true);
     }
 
     public PoolUsage usage() {
@@ -98,7 +113,25 @@ public final class Pool {
                 usage.setLargest(who).setLargestUsed(client.used);
             }
         });
+        Deque<Account> most = mostPlaces();
+        long ofLargest = most.stream()
+                .filter(account -> account.certified && account.who.equals(usage.getLargest()))
+                .count();
+        if (2 * ofLargest > usage.getLargestUsed()) {
+            usage.setLargest(usage.getLargest() + ", mostly on " + most.getLast().host);
+        }
         return usage.build();
+    }
+
+    private Deque<Account> mostPlaces() {
+        return places.values().stream()
+                .max(Comparator.comparingInt(Deque::size))
+                .orElseGet(ArrayDeque::new);
+    }
+
+    private long usedBy(String who) {
+        Client client = clients.get(who);
+        return client == null ? 0 : client.used;
     }
 
     private String amount(long units) {
@@ -107,13 +140,18 @@ public final class Pool {
 
     /** One connection's part of the pool. */
     public final class Account {
+        /** Null for the work of nodes, which never gives way. */
+        private final @Nullable String host;
+
+        private Runnable giveWay = () -> {};
         private String who;
         private String user = "";
         private boolean certified;
         private boolean privileged;
         private long own;
 
-        private Account(String who, boolean certified, boolean privileged) {
+        private Account(@Nullable String host, String who, boolean certified, boolean privileged) {
+            this.host = host;
             this.who = who;
             this.certified = certified;
             this.privileged = privileged;
@@ -150,6 +188,39 @@ public final class Pool {
             }
             add(amount);
             return true;
+        }
+
+        /**
+         * Takes a place for a connection, and returns whether there was one. If need be, the host
+         * with the most places loses its newest, because the older ones may predate its leak.
+         *
+         * @param close closes this connection when it must give way, and calls {@link #leavePlace}
+         */
+        public boolean takePlace(Runnable close) {
+            if (!take(1)) {
+                Deque<Account> most = mostPlaces();
+                Deque<Account> ours = places.get(host);
+                // A certificate that leaks on many hosts must not displace a smaller client.
+                if (most.size() <= (ours == null ? 0 : ours.size()) + 1
+                        || usedBy(most.getLast().who) < usedBy(who)) {
+                    return false;
+                }
+                most.getLast().giveWay.run();
+                add(1);
+            }
+            if (host != null) {
+                giveWay = close;
+                places.computeIfAbsent(host, first -> new ArrayDeque<>(1)).add(this);
+            }
+            return true;
+        }
+
+        public void leavePlace() {
+            release(1);
+            places.computeIfPresent(host, (same, accounts) -> {
+                accounts.removeLastOccurrence(this);
+                return accounts.isEmpty() ? null : accounts;
+            });
         }
 
         public void release(long amount) {

@@ -9,6 +9,8 @@ import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PoolTest {
@@ -16,12 +18,22 @@ class PoolTest {
     private static final CertificateAuthority CA = CertificateAuthority.create(DAY);
 
     private final Pool pool = Pool.ofCount("watches", 1600);
+    private final Pool connections = Pool.ofCount("connections", 64);
+    private final List<String> closed = new ArrayList<>();
 
     private static Credentials caller(String name, AccessRole role) {
+        return caller(name, role, "10.0.0.1");
+    }
+
+    private static Credentials plain(String host) {
+        return new Credentials(host, false, null, null, false, null);
+    }
+
+    private static Credentials caller(String name, AccessRole role, String host) {
         X509Certificate certificate =
                 CA.issue(name, CertificateClaims.ofClient(role, ""), DAY).certificate();
         return new Credentials(
-                "10.0.0.1",
+                host,
                 true,
                 new Credentials.Certified(certificate, Rights.of(role)),
                 null,
@@ -72,6 +84,63 @@ class PoolTest {
         takeAllWithManyConnections(caller("root", AccessRole.ADMIN));
         assertThat(pool.used()).isGreaterThan(1500);
         assertThat(pool.nodeAccount("other nodes").take(10)).isTrue();
+    }
+
+    /** Opens connections until one is refused, and returns their number. */
+    private int connect(Credentials caller, int most) {
+        int opened = 0;
+        while (opened < most && open(connections.account(caller), caller.host() + "#" + opened)) {
+            opened++;
+        }
+        return opened;
+    }
+
+    private boolean open(Pool.Account account, String name) {
+        return account.takePlace(() -> {
+            closed.add(name);
+            account.leavePlace();
+        });
+    }
+
+    @Test
+    void hostWithTheMostConnectionsGivesWayUntilTheyAreEven() {
+        assertThat(connect(plain("small"), 4)).isEqualTo(4);
+        assertThat(connect(plain("leaky"), 100)).isEqualTo(56);
+        assertThat(closed).isEmpty();
+        assertThat(connect(plain("operator"), 1)).isOne();
+        assertThat(closed).containsExactly("leaky#55");
+        assertThat(connections.usage().getLargest()).isEqualTo("clients on leaky");
+        assertThat(connect(plain("second"), 100)).isEqualTo(27);
+        assertThat(closed).allMatch(name -> name.startsWith("leaky"));
+        assertThat(connections.used()).isEqualTo(60);
+    }
+
+    @Test
+    void hostGivesWayToOthersWithItsCertificateAndIsNamed() {
+        assertThat(connect(caller("root", AccessRole.ADMIN, "leaky"), 100)).isEqualTo(56);
+        assertThat(connect(caller("root", AccessRole.ADMIN, "operator"), 1)).isOne();
+        assertThat(closed).containsExactly("leaky#55");
+        assertThat(connections.usage().getLargest())
+                .isEqualTo("certificate 'root', mostly on leaky");
+    }
+
+    @Test
+    void certificateOnManyHostsDisplacesNoSmallerClient() {
+        connect(caller("db", AccessRole.WRITER, "db"), 10);
+        Credentials.Certified web = caller("web", AccessRole.WRITER).certificate();
+        for (int i = 0; i < 100; i++) {
+            connect(new Credentials("web" + i, true, web, null, false, null), 1);
+        }
+        assertThat(closed).isEmpty();
+        assertThat(connections.usage().getLargest()).isEqualTo("certificate 'web'");
+    }
+
+    @Test
+    void connectionsOfNodesNeverGiveWay() {
+        for (int i = 0; i < 60; i++) {
+            assertThat(open(connections.nodeAccount("other nodes"), "node")).isTrue();
+        }
+        assertThat(connect(plain("client"), 1)).isZero();
     }
 
     @Test
