@@ -4,7 +4,7 @@ package io.raftd.capacity;
  * Divides a node's memory. The shares of the heap add up to the heap, so all can be full at once.
  *
  * <p>Only a restore makes the store outgrow its share, because it holds the old and the new keys at
- * once. The shares of requests, answers and sorts then shrink by as much.
+ * once. The shares of connections, requests, answers and sorts then shrink by as much.
  *
  * @param heap the size of the heap. The JVM allows as much direct memory again.
  * @param stored the size of the state, and of a restore in progress when it is complete
@@ -17,6 +17,12 @@ public record MemoryPlan(long heap, long stored) {
 
     /** The entries that a leader sends to a follower ahead of its acknowledgements. */
     public static final int WINDOW = 8 << 20;
+
+    /** The heap of an idle connection: from 3.4 KB without TLS, to 11 KB for gRPC with TLS. */
+    private static final int CONNECTION_BYTES = 12 << 10;
+
+    /** The limit of client connections, however large the heap is. */
+    public static final int MAX_CLIENTS = 10_000;
 
     public MemoryPlan(long heap) {
         this(heap, 0);
@@ -75,6 +81,16 @@ public record MemoryPlan(long heap, long stored) {
         return heap / 16;
     }
 
+    /** Returns the share of the client connections themselves. */
+    public long connections() {
+        return granted(wantedConnections());
+    }
+
+    /** Returns how many client connections fit into their share. */
+    public int maxClients() {
+        return (int) (connections() / CONNECTION_BYTES);
+    }
+
     /** Returns the limit of unanswered requests and open streams. More would only wait longer. */
     public long requests() {
         return granted(wantedRequests());
@@ -87,6 +103,10 @@ public record MemoryPlan(long heap, long stored) {
 
     public long sorts() {
         return granted(wantedSorts());
+    }
+
+    private long wantedConnections() {
+        return Math.min((long) MAX_CLIENTS * CONNECTION_BYTES, heap / 16);
     }
 
     private long wantedRequests() {
@@ -102,11 +122,11 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     private long granted(long wanted) {
-        double all = (double) (wantedRequests() + 2 * wantedAnswers() + wantedSorts());
+        double all = (double)
+                (wantedConnections() + wantedRequests() + 2 * wantedAnswers() + wantedSorts());
         long left = shared() - Math.max(state(), stored) - leastOldData();
         // Even a node whose data is too large for it must take the request that deletes some.
-        return (long) (wanted
-                * Math.min(1, Math.max(left, Math.max(heap / 64, 5 * MIB / 2)) / all));
+        return (long) (wanted * Math.min(1, Math.max(left, Math.max(heap / 64, 3 * MIB)) / all));
     }
 
     /** Returns what the store and the clients have together. */
@@ -116,7 +136,7 @@ public record MemoryPlan(long heap, long stored) {
 
     /** Returns the share of the store. What the state leaves of it is for old data. */
     public long store() {
-        return shared() - requests() - 2 * answers() - sorts();
+        return shared() - connections() - requests() - 2 * answers() - sorts();
     }
 
     /** Returns how much old data the store may keep, however full it is. */

@@ -1,5 +1,6 @@
 package io.raftd.host;
 
+import io.raftd.capacity.MemoryPlan;
 import io.raftd.transport.Listener;
 
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.regex.Pattern;
 public record OpenFiles(int clients, int unidentified) {
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final Pattern LINE = Pattern.compile("Max open files +([0-9]+) .*");
-    private static final int MAX_CLIENTS = 10_000;
     private static final int RESERVED = 256;
 
     /** Returns the limits for this process. */
@@ -32,7 +32,7 @@ public record OpenFiles(int clients, int unidentified) {
     static OpenFiles of(int limit) {
         int connections = limit - Math.min(RESERVED, limit / 3 * 2);
         int unidentified = Math.min(Listener.MAX_UNIDENTIFIED, Math.max(1, connections / 3));
-        int clients = Math.min(MAX_CLIENTS, Math.max(1, connections - unidentified));
+        int clients = Math.min(MemoryPlan.MAX_CLIENTS, Math.max(1, connections - unidentified));
         return new OpenFiles(clients, unidentified);
     }
 
@@ -46,7 +46,7 @@ public record OpenFiles(int clients, int unidentified) {
                 }
             }
         } catch (IOException e) {
-            return MAX_CLIENTS;
+            return MemoryPlan.MAX_CLIENTS;
         }
         return Integer.MAX_VALUE;
     }

@@ -2,6 +2,7 @@ package io.raftd.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.capacity.clients.Pools;
 import io.raftd.raft.model.Entry;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class MemoryPlanTest {
                 + plan.log()
                 + 3 * plan.historyBuffer()
                 + plan.watches()
+                + plan.connections()
                 + plan.requests()
                 + 2 * plan.answers()
                 + plan.sorts();
@@ -47,6 +49,15 @@ class MemoryPlanTest {
         assertThat(allButTheStore(plan) + plan.stored()).isLessThanOrEqualTo(heap);
         assertThat(plan.ceiling()).isBetween(plan.stored() + plan.stored() / 16, heap);
         assertThat(plan.requests()).as("room for the restore's batches").isGreaterThan(MIB);
+    }
+
+    @ParameterizedTest
+    @MethodSource("heaps")
+    void idleConnectionsFitTheirShare(long heap) {
+        MemoryPlan plan = new MemoryPlan(heap);
+        long limit = Pools.of(() -> plan, 10_000).connections().limit();
+        assertThat(limit * 11_000).isLessThan(plan.connections());
+        assertThat(limit).isGreaterThanOrEqualTo(heap < 2048 * MIB ? 4 * heap / MIB : 10_000);
     }
 
     @ParameterizedTest

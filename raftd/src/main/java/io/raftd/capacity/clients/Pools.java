@@ -30,7 +30,8 @@ public record Pools(
     /** Returns pools whose limits follow the current plan. */
     public static Pools of(Supplier<MemoryPlan> plan, int connections) {
         return new Pools(
-                Pool.ofCount("connections", connections),
+                Pool.ofCount(
+                        "connections", () -> Math.min(connections, plan.get().maxClients())),
                 Pool.ofBytes("requests", () -> plan.get().requests()),
                 Pool.ofBytes("watches", () -> plan.get().watches()),
                 () -> plan.get().answers());
