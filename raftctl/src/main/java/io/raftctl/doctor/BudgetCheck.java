@@ -31,7 +31,7 @@ final class BudgetCheck implements DoctorCheck {
     private static Finding nearlyFull(String node, PoolUsage pool) {
         String more = pool.getInBytes()
                 ? "give " + node + " more heap"
-                : "raise the limit on open files for " + node;
+                : "give " + node + " more heap, or a higher limit on open files";
         return Finding.of(
                         FindingCode.POOL_NEARLY_FULL,
                         node,

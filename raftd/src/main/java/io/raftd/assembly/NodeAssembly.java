@@ -92,7 +92,7 @@ public final class NodeAssembly {
                 new StoreServices(node::query, host, node::status, () -> memory, host::requestTurn);
         RightsRevisionFile rights = new RightsRevisionFile(stored.files(), this::writeLater);
         services.authorizer().remember(rights.read(), rights::save);
-        pools = Pools.of(() -> memory, setup.maxClients());
+        pools = Pools.of(() -> memory, setup.maxClients(), resources.tls() != null);
         archive = new ArchiveRequests(
                 storage.archive(), resources.workers().archive(), host::execute);
         report = new StatusReport(

@@ -18,8 +18,10 @@ public record MemoryPlan(long heap, long stored) {
     /** The entries that a leader sends to a follower ahead of its acknowledgements. */
     public static final int WINDOW = 8 << 20;
 
-    /** The heap of an idle connection: from 3.4 KB without TLS, to 11 KB for gRPC with TLS. */
-    private static final int CONNECTION_BYTES = 12 << 10;
+    /** The heap of an idle connection for gRPC, which takes the most. */
+    private static final int PLAIN_CONNECTION_BYTES = 5 << 10;
+
+    private static final int TLS_CONNECTION_BYTES = 12 << 10;
 
     /** The limit of client connections, however large the heap is. */
     public static final int MAX_CLIENTS = 10_000;
@@ -87,8 +89,8 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /** Returns how many client connections fit into their share. */
-    public int maxClients() {
-        return (int) (connections() / CONNECTION_BYTES);
+    public int maxClients(boolean tls) {
+        return (int) (connections() / (tls ? TLS_CONNECTION_BYTES : PLAIN_CONNECTION_BYTES));
     }
 
     /** Returns the limit of unanswered requests and open streams. More would only wait longer. */
@@ -106,7 +108,7 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     private long wantedConnections() {
-        return Math.min((long) MAX_CLIENTS * CONNECTION_BYTES, heap / 16);
+        return Math.min((long) MAX_CLIENTS * TLS_CONNECTION_BYTES, heap / 16);
     }
 
     private long wantedRequests() {

@@ -28,10 +28,10 @@ public record Pools(
     private static final int WATCH_BYTES = 512;
 
     /** Returns pools whose limits follow the current plan. */
-    public static Pools of(Supplier<MemoryPlan> plan, int connections) {
+    public static Pools of(Supplier<MemoryPlan> plan, int connections, boolean tls) {
         return new Pools(
                 Pool.ofCount(
-                        "connections", () -> Math.min(connections, plan.get().maxClients())),
+                        "connections", () -> Math.min(connections, plan.get().maxClients(tls))),
                 Pool.ofBytes("requests", () -> plan.get().requests()),
                 Pool.ofBytes("watches", () -> plan.get().watches()),
                 () -> plan.get().answers());
