@@ -66,7 +66,9 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
             return List.of(Step.run("clients"));
         }
         String entry = String.valueOf(status.getAppliedIndex() + 1);
-        return List.of(Step.run("log", "show", "--node", id(), "--from", entry, "--to", entry));
+        // The entry may keep the disk busy too.
+        return List.of(Step.run(
+                "log", "show", "--node", id(), "--from", entry, "--to", entry, "--timeout", "1m"));
     }
 
     List<Step> askDoctor() {

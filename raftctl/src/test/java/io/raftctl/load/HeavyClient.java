@@ -80,7 +80,11 @@ final class HeavyClient {
 
     private void run(Load load, int count) throws Exception {
         try (StoreClient store = api.connect(node)) {
-            System.out.println("connected");
+            List<Socket> leaked = new ArrayList<>();
+            for (int i = 0; load == Load.LEAK && i < count; i += 100) {
+                leaked.addAll(connect(100));
+            }
+            System.out.println("ready");
             switch (load) {
                 case UPLOAD -> loop(64, thread -> store.put("upload/" + thread, 500_000));
                 case LISTS ->
@@ -91,12 +95,8 @@ final class HeavyClient {
                 }
                 case RECONNECTS -> loop(1, thread -> wave(count));
                 case LEAK -> {
-                    List<Socket> held = new ArrayList<>();
-                    for (int i = 0; i < count; i += 100) {
-                        held.addAll(connect(100));
-                    }
                     stop.await();
-                    close(held);
+                    close(leaked);
                 }
                 case RESTORE -> throw new IllegalArgumentException(load.name());
             }

@@ -58,7 +58,8 @@ class MemoryPlanTest {
         long limit = Pools.of(() -> plan, 10_000, true).connections().limit();
         assertThat(limit * 11_000).isLessThan(plan.connections());
         assertThat(limit).isGreaterThanOrEqualTo(heap < 2048 * MIB ? 4 * heap / MIB : 10_000);
-        assertThat(plan.maxClients(false)).isBetween(2 * (int) limit, (int) plan.connections() / 4600);
+        assertThat(plan.maxClients(false))
+                .isBetween(2 * (int) limit, (int) plan.connections() / 4600);
     }
 
     @ParameterizedTest

@@ -219,6 +219,7 @@ class RequestDispatcherTest {
                         "old_voters",
                         "new_voters",
                         "disk_stalled_ms",
+                        "busy_ms",
                         "lost_files",
                         "disk_usage",
                         "repair_stuck",

@@ -149,6 +149,7 @@ final class ServerFixture {
      * If it is set, the log is committed so far, and the configuration has {@link #usableLevel}.
      */
     long commitIndex = -1;
+
     long appliedIndex = 17;
 
     ServerFixture() {
