@@ -41,8 +41,8 @@ class LeaseUnderLoadTest {
     private static final long LONGEST_STALL = 12 * SECOND;
 
     private final List<Holder> holders = new ArrayList<>();
-    private Scenario cluster;
-    private SeededRandom random;
+    private Scenario cluster = clusterOf(1, 3);
+    private SeededRandom random = new SeededRandom(1);
 
     private final class Holder {
         final long lease = holders.size() + 1;
@@ -99,9 +99,13 @@ class LeaseUnderLoadTest {
     }
 
     private void start(long seed, int nodes) {
-        SimPlan calm = SimPlan.calm(seed, nodes);
         random = new SeededRandom(seed);
-        cluster = new Scenario(new SimPlan(
+        cluster = clusterOf(seed, nodes);
+    }
+
+    private static Scenario clusterOf(long seed, int nodes) {
+        SimPlan calm = SimPlan.calm(seed, nodes);
+        return new Scenario(new SimPlan(
                 seed,
                 nodes,
                 0,
@@ -225,7 +229,6 @@ class LeaseUnderLoadTest {
     @Case("S54/load")
     @Test
     void renewalBehindAnExpiryOrARevocationIsNotConfirmed() {
-        start(1, 3);
         Holder late = new Holder();
         Holder revoked = new Holder();
         late.renewsAt = Long.MAX_VALUE;
@@ -249,7 +252,6 @@ class LeaseUnderLoadTest {
     @Case("S54/load")
     @Test
     void isolatedLeaderConfirmsNoRenewal() {
-        start(1, 3);
         Holder holder = new Holder();
         cluster.isolate(cluster.leader());
         holder.step();
