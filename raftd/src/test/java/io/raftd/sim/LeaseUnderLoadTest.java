@@ -45,7 +45,7 @@ class LeaseUnderLoadTest {
     private SeededRandom random = new SeededRandom(1);
 
     private final class Holder {
-        final long lease = holders.size() + 1;
+        final long lease = holders.size() + 1L;
         final long ttl = random.between(3, 8) * SECOND;
         final String key = "holder/" + lease + "/";
         long trustedUntil = now() + ttl;
