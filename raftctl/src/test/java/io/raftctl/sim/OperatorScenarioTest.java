@@ -61,6 +61,25 @@ class OperatorScenarioTest {
     }
 
     @Test
+    void outageHasNoLengthIfItsOnlyWitnessWasPausedAndTheLeaderIsStillDown() {
+        world.run(2 * SECOND);
+        n3.pause();
+        world.run(15 * SECOND);
+        world.node("n1").losePower();
+        world.node("n2").losePower();
+        world.run(4 * SECOND);
+        n3.clocks().wallOffset(-3_600_000);
+        n3.resume();
+        world.node("n2").startIfDown();
+        assertThat(writer.commitsWithin(5 * SECOND)).isTrue();
+        assertThat(Workstation.objects(succeeds("elections", "history"), "outages"))
+                .singleElement()
+                .satisfies(outage -> assertThat(outage.get("durationMs").isJsonNull())
+                        .as("%s", outage)
+                        .isTrue());
+    }
+
+    @Test
     void outageIsMeasuredAlthoughItsOnlyWitnessWakesUpToOldHeartbeats() {
         world.run(2 * SECOND);
         n3.pause();
@@ -68,11 +87,12 @@ class OperatorScenarioTest {
         world.node("n1").losePower();
         world.node("n2").losePower();
         world.run(20 * SECOND);
-        n3.clocks().wallOffset(-3_600_000);
         n3.resume();
         world.run(10 * SECOND);
         world.node("n2").startIfDown();
         assertThat(writer.commitsWithin(5 * SECOND)).isTrue();
+        world.node("n1").startIfDown();
+        world.run(5 * SECOND);
         assertThat(Workstation.objects(succeeds("elections", "history"), "outages"))
                 .singleElement()
                 .satisfies(outage -> assertThat(outage.get("durationMs").getAsLong())

@@ -261,7 +261,10 @@ final class StoryCheck {
                                 && time(told, "endTime") >= real.from);
     }
 
-    /** Returns whether a node saw both ends of the outage, without a restart in between. */
+    /**
+     * Returns whether a node saw both ends of the outage, without a restart in between. A paused
+     * one needs the others' journals.
+     */
     private boolean isMeasurable(Period real) {
         ElectionResult election = real.election;
         if (election == null || !real.leaders.isEmpty()) {
@@ -274,6 +277,8 @@ final class StoryCheck {
                         .map(voter -> world.node(voter.node()))
                         .anyMatch(node -> real.witnesses.contains(node)
                                 && !real.down.contains(node)
+                                && (!real.paused.contains(node)
+                                        || world.nodes().stream().allMatch(downtime::hasJournal))
                                 && downtime.hasJournal(node));
     }
 

@@ -173,6 +173,19 @@ final class LeaderLoss {
         return outlived ? null : (Long) ms;
     }
 
+    /**
+     * Returns whether the date is only the start of its witnesses' pause, through which the leader
+     * may have gone on. Only the leader's journal could tell.
+     */
+    boolean isOnlyABound() {
+        Long ms = dateMs;
+        return ms != null
+                && end == null
+                && !measured.isEmpty()
+                && measured.keySet().stream()
+                        .allMatch(node -> pauseBefore(node, ms + WAKING_MS) != null);
+    }
+
     /** Returns when a voter was last stopped while it still followed this leader, or 0. */
     private long followedMs() {
         Set<String> following = new HashSet<>();
@@ -254,7 +267,7 @@ final class LeaderLoss {
     }
 
     boolean isDated() {
-        return dateMs != null;
+        return dateMs != null && !isOnlyABound();
     }
 
     boolean isTransfer() {

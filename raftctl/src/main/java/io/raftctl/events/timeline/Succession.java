@@ -54,7 +54,7 @@ final class Succession {
         if (next != null && next.skipsLeaderSince(former)) {
             return false;
         }
-        if (loss.isDated()) {
+        if (loss.isDated() || loss.isOnlyABound()) {
             return !loss.isTransfer() || vacancy().isNotable();
         }
         if (isBeforeClockJump() || next != null && endsALongSilence(next, coverage)) {
