@@ -30,6 +30,9 @@ public final class Pool {
     private static final int CONNECTION_TO_FREE = 3;
     private static final int CERTIFICATE_TO_FREE = 7;
 
+    /** A host loses connections only to one that has less than an eighth as many. */
+    private static final int MOST_TO_NEWCOMER = 8;
+
     private static final int SMALL_BYTES = 16 << 10;
 
     private final String name;
@@ -191,21 +194,18 @@ public final class Pool {
         }
 
         /**
-         * Takes a place for a connection, and returns whether there was one. If need be, the host
-         * with the most places loses its newest, because the older ones may predate its leak.
+         * Takes a place for a connection, and returns whether there was one. If need be, another
+         * connection is closed for it.
          *
          * @param close closes this connection when it must give way, and calls {@link #leavePlace}
          */
         public boolean takePlace(Runnable close) {
             if (!take(1)) {
-                Deque<Account> most = mostPlaces();
-                Deque<Account> ours = places.get(host);
-                // A certificate that leaks on many hosts must not displace a smaller client.
-                if (most.size() <= (ours == null ? 0 : ours.size()) + 1
-                        || usedBy(most.getLast().who) < usedBy(who)) {
+                Account victim = victim();
+                if (victim == null) {
                     return false;
                 }
-                most.getLast().giveWay.run();
+                victim.giveWay.run();
                 add(1);
             }
             if (host != null) {
@@ -213,6 +213,24 @@ public final class Pool {
                 places.computeIfAbsent(host, first -> new ArrayDeque<>(1)).add(this);
             }
             return true;
+        }
+
+        /**
+         * Returns the newest connection of the largest client on the host with the most, because
+         * the older ones may predate its leak. Returns null unless this client has far fewer, since
+         * it may be the one that leaks.
+         */
+        private @Nullable Account victim() {
+            Deque<Account> most = mostPlaces();
+            Deque<Account> ours = places.get(host);
+            if (most.size() <= MOST_TO_NEWCOMER * (ours == null ? 0 : ours.size()) + 1) {
+                return null;
+            }
+            Account victim = most.stream()
+                    .reduce((older, newer) -> usedBy(older.who) > usedBy(newer.who) ? older : newer)
+                    .orElseThrow();
+            // A certificate that leaks on many hosts must not displace a smaller client.
+            return usedBy(victim.who) < usedBy(who) ? null : victim;
         }
 
         public void leavePlace() {

@@ -103,16 +103,31 @@ class PoolTest {
     }
 
     @Test
-    void hostWithTheMostConnectionsGivesWayUntilTheyAreEven() {
+    void hostWithTheMostConnectionsGivesWayToThoseWithFarFewer() {
         assertThat(connect(plain("small"), 4)).isEqualTo(4);
         assertThat(connect(plain("leaky"), 100)).isEqualTo(56);
         assertThat(closed).isEmpty();
         assertThat(connect(plain("operator"), 1)).isOne();
         assertThat(closed).containsExactly("leaky#55");
         assertThat(connections.usage().getLargest()).isEqualTo("clients on leaky");
-        assertThat(connect(plain("second"), 100)).isEqualTo(27);
+        assertThat(connect(plain("second"), 100)).isEqualTo(6);
         assertThat(closed).allMatch(name -> name.startsWith("leaky"));
         assertThat(connections.used()).isEqualTo(60);
+    }
+
+    @Test
+    void leakTakesNoConnectionsFromALargerHost() {
+        connect(plain("proxy"), 45);
+        assertThat(connect(plain("leaky"), 100)).isEqualTo(15);
+        assertThat(closed).isEmpty();
+    }
+
+    @Test
+    void smallClientOnTheLeakingHostKeepsItsConnection() {
+        connect(plain("leaky"), 100);
+        assertThat(connect(caller("root", AccessRole.ADMIN, "leaky"), 1)).isOne();
+        assertThat(connect(plain("operator"), 1)).isOne();
+        assertThat(closed).containsExactly("leaky#59");
     }
 
     @Test
