@@ -10,9 +10,11 @@ import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Entry;
 import io.raftd.sim.files.CrashableFiles;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a deletion does not wait until the history has written the old values. */
 class LargeDeletionTest extends HistoryModel {
@@ -95,6 +97,18 @@ class LargeDeletionTest extends HistoryModel {
         assertThat(node.store.keys().history().sharedBytes())
                 .as("most of the deletion still waits")
                 .isGreaterThan(250_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_120_000, 1_200_000})
+    void waitingDeletionsLeaveRoomForReadsOfThePast(int heap) {
+        node = new FiledStore(new CrashableFiles(), new StoreHeap(heap, 10_000, Long.MAX_VALUE));
+        fill(true, 1500, 500);
+        long before = revision;
+        for (String prefix : List.of("k1", "k2", "k")) {
+            delete(prefix);
+        }
+        assertThat(node.store.reader().oldestViewable()).isLessThanOrEqualTo(before);
     }
 
     @Test

@@ -360,11 +360,12 @@ public final class History {
 
     /**
      * Returns whether writes must pause, because too many changes wait for the disk. Those of
-     * deletions may wait as long as the heap has room.
+     * deletions may wait as long as the heap has room, but must not push out the tombstones.
      */
     public boolean isCongested() {
         return log.writer.isBehind()
-                && !(log.writer.isWithinCredit() && spareBytes.getAsLong() > leastSpare);
+                && !(log.writer.isWithinCredit()
+                        && spareBytes.getAsLong() > leastSpare + 2 * tombstones.bytes());
     }
 
     /**
