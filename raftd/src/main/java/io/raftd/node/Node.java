@@ -390,6 +390,7 @@ public final class Node {
                         () -> c.raft.fetched(f, List.of())));
         c.machine.apply(ready.committed(), new Quota(APPLIED_PER_TURN), (e, result) -> {
             c.requests.applied(e, result);
+            c.upkeep.applied(e);
             c.snapshots.applied(e);
         });
         c.snapshots.execute(ready, now);

@@ -6,15 +6,18 @@ import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event.RoleName;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * Proposes maintenance commands for the state machine while this node is the leader, above all the
  * one that removes expired leases. It proposes no more while some are pending. Times are in ns.
  *
  * <p>The cluster's slowness must not cost a lease. A <i>stall</i> is a time in which holders cannot
- * renew or get no answer: the leader is paused, refuses writes, or takes long for a command of this
- * class. After a stall, it waits until the holders have had a {@link #GRACE} to renew.
+ * renew or get no answer: the leader is paused, refuses writes, or takes long for a command. After
+ * a stall, it waits until the holders have had a {@link #GRACE} to renew.
  */
 final class Upkeep implements Reply<Result> {
     private static final long STALL = 1_000_000_000L;
@@ -69,6 +72,13 @@ final class Upkeep implements Reply<Result> {
                 .upkeep(raft.clusterTimeMs(), limit.maxBytes(), levels.usableLevel())) {
             pending++;
             requests.propose(Input.Propose.urgent(chore.command(), chore.featureLevel(), this));
+        }
+    }
+
+    /** A late answer, such as that to a grant, has taken that time from its client. */
+    void applied(Entry entry) {
+        if (TimeUnit.MILLISECONDS.toNanos(raft.clusterTimeMs() - entry.clusterTimeMs()) > STALL) {
+            graceLeft = GRACE;
         }
     }
 

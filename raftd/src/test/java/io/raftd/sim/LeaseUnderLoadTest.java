@@ -216,6 +216,23 @@ class LeaseUnderLoadTest {
 
     @Case("S54/load")
     @Test
+    void leaseCanBeRenewedAfterAGrantThatTookLongerThanItsTtl() {
+        start(1, 1);
+        cluster.nodes().forEach(node -> node.stallDisk(4 * SECOND, () -> {}));
+        CapturedReply<Result> grant = cluster.propose(
+                cluster.leader(), SessionStamp.NONE, new MvccCommand.Grant(1, 3000));
+        cluster.await("the grant succeeds", 5 * SECOND, () -> grant.value() != null);
+        cluster.run(SECOND);
+        CapturedReply<Result> renewal = cluster.propose(
+                cluster.leader(), SessionStamp.NONE, new MvccCommand.Renew(List.of(1L)));
+        cluster.run(SECOND);
+        assertThat(renewal.value())
+                .isInstanceOfSatisfying(
+                        Renewed.class, renewed -> assertThat(renewed.leases()).hasSize(1));
+    }
+
+    @Case("S54/load")
+    @Test
     void pauseOfASoleVoterCostsNoLease() {
         start(1, 1);
         Holder punctual = new Holder();
