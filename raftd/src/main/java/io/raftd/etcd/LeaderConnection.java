@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +56,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     private boolean flushDue;
 
     /** A request to forward. It is dropped if it is no longer wanted when its turn comes. */
-    record Call(Request request, BooleanSupplier wanted, LocalRequests.Receiver receiver) {
+    record Call(Request request, LocalRequests.Receiver receiver) {
         int bytes() {
             return request.getSerializedSize() + OVERHEAD;
         }
@@ -108,7 +107,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
         long now = loop.ticker().nanoTime();
         while (!waiting.isEmpty() && bytes < Math.min(MAX_BYTES, window.size(now))) {
             Call call = waiting.remove();
-            if (call.wanted.getAsBoolean()) {
+            if (call.receiver.isWanted()) {
                 transmit(call, now);
             } else {
                 fail(call.receiver, ErrorCode.BUSY);

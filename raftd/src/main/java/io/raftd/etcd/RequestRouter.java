@@ -242,7 +242,7 @@ public final class RequestRouter {
                 counted = true;
                 serveHere.accept(caller, this);
             } else {
-                forward(leader, client, new Call(onBehalfOf(caller, request), wanted, this));
+                forward(leader, client, new Call(onBehalfOf(caller, request), this));
             }
         }
 
@@ -257,8 +257,13 @@ public final class RequestRouter {
             loop.schedule(() -> retry(response), backoffMs, TimeUnit.MILLISECONDS);
         }
 
+        @Override
+        public boolean isWanted() {
+            return wanted.getAsBoolean();
+        }
+
         private void retry(Response last) {
-            if (wanted.getAsBoolean()) {
+            if (isWanted()) {
                 attempt();
             } else {
                 finish(last, Frame.EMPTY);

@@ -107,7 +107,7 @@ final class WriteQueue {
         while (next() != null) {
             Input.Propose command = waiting.remove();
             movedAt = now;
-            if (command.reply().isAnswered()) {
+            if (command.reply().isAnswered() || command.reply().isAbandoned()) {
                 command.reply().refused(STALLED);
             } else {
                 to.accept(command);

@@ -127,6 +127,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
+    public boolean isOpen() {
+        return context != null;
+    }
+
+    @Override
     public ClientMeter meter() {
         return meter;
     }

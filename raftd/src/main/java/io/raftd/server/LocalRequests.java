@@ -48,6 +48,11 @@ public final class LocalRequests {
      */
     public interface Receiver {
         void receive(Response response, byte[] body);
+
+        /** Returns whether the response is still wanted. If not, a waiting write is dropped. */
+        default boolean isWanted() {
+            return true;
+        }
     }
 
     LocalRequests(ClientService service, ClientOutput output, Pool requests, ClientTable clients) {
@@ -120,6 +125,11 @@ public final class LocalRequests {
         @Override
         public Object client() {
             return client;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return receiver.isWanted();
         }
 
         @Override

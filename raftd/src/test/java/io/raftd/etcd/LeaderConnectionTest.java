@@ -57,9 +57,7 @@ class LeaderConnectionTest {
             connection.send(
                     bytes,
                     new LeaderConnection.Call(
-                            put.build(),
-                            () -> true,
-                            (answer, body) -> codes.add(answer.getCode())));
+                            put.build(), (answer, body) -> codes.add(answer.getCode())));
         }
         assertThat(sent).containsExactly(600);
 

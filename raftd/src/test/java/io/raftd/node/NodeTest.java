@@ -294,6 +294,19 @@ class NodeTest {
     }
 
     @Test
+    void waitingWriteOfAClientThatHasGoneIsDropped() {
+        propose("uploader", 2000, 0);
+        propose("gone", 2000, 0, new RecordingReply<>() {
+            @Override
+            public boolean isAbandoned() {
+                return true;
+            }
+        });
+        finish();
+        assertThat(node.status().log().lastIndex()).isEqualTo(3);
+    }
+
+    @Test
     void costlyCommandsDoNotQueueUpBeforeCheapOnes() {
         propose("deleter", 1, 1_000_000);
         propose("deleter", 1, 1_000_000);

@@ -86,6 +86,15 @@ class ClientConnectionTest {
     }
 
     @Test
+    void writeIsAbandonedWhenItsConnectionCloses() {
+        client.writeInbound(frame(1, put(1, "k"), VALUE));
+        Input.Propose write = (Input.Propose) server.inputs.remove();
+        assertThat(write.reply().isAbandoned()).isFalse();
+        client.close();
+        assertThat(write.reply().isAbandoned()).isTrue();
+    }
+
+    @Test
     void answersBusyWhenTheNodeHasStopped() {
         server.stopped = true;
         client.writeInbound(frame(1, put(1, "k"), VALUE));

@@ -92,6 +92,11 @@ public final class SimServer {
         }
 
         @Override
+        public boolean isOpen() {
+            return true;
+        }
+
+        @Override
         public ClientMeter meter() {
             return ClientTable.unlisted();
         }

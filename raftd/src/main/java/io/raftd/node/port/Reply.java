@@ -13,4 +13,9 @@ public interface Reply<T> {
     default boolean isAnswered() {
         return false;
     }
+
+    /** Returns whether the client has disconnected, or has cancelled the request. */
+    default boolean isAbandoned() {
+        return false;
+    }
 }

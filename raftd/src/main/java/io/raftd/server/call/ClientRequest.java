@@ -204,6 +204,11 @@ public final class ClientRequest<T> implements Reply<T> {
         return counted;
     }
 
+    @Override
+    public boolean isAbandoned() {
+        return !connection.isOpen();
+    }
+
     public boolean isWrite() {
         return kind == Kind.WRITE;
     }

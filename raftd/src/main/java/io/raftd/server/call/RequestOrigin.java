@@ -21,6 +21,9 @@ public interface RequestOrigin {
         return this;
     }
 
+    /** Returns whether the client still waits for its responses. */
+    boolean isOpen();
+
     ClientMeter meter();
 
     Watching watches();
