@@ -30,8 +30,6 @@ import java.util.concurrent.TimeUnit;
  * library is available, and NIO otherwise.
  */
 public final class Sockets {
-    private static final int BACKLOG = 1024;
-
     private final EventLoopGroup group;
     private final EventLoop loop;
     private final ChannelGroup channels;
@@ -96,11 +94,11 @@ public final class Sockets {
         return channel;
     }
 
+    /** The backlog is the system's largest, so that a wave of clients leaves room for others. */
     ServerBootstrap server() {
         return new ServerBootstrap()
                 .group(loop)
                 .channel(listening)
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.TCP_NODELAY, true)
