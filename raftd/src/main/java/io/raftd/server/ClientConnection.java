@@ -313,7 +313,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             pending.count(sent);
             frame = sent.frame(pending.id());
         }
-        write(frame);
+        // A dashboard reads from each node what the others write, and would outrank them all.
+        write(frame, !answer.header().hasLogRecords());
         updateAutoRead();
     }
 
@@ -346,12 +347,16 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     private void write(Frame frame) {
+        write(frame, true);
+    }
+
+    private void write(Frame frame, boolean metered) {
         ChannelHandlerContext ctx = context;
         if (ctx == null) {
             return;
         }
         output.queued(frame.prefix().rest());
-        meter.sent(frame.prefix().rest());
+        meter.sent(metered ? frame.prefix().rest() : 0);
         ctx.write(frame, ctx.voidPromise());
         if (!dirty) {
             dirty = true;

@@ -292,6 +292,9 @@ class RequestDispatcherTest {
         server.service.flush();
         Frame frame = Objects.requireNonNull(next(client));
         assertThat(Entry.defect(frame.body(), 0, frame.body().length)).isNull();
+        assertThat(server.pools.clients().totals().sentBytes())
+                .as("reading the log does not make a client costly")
+                .isZero();
         assertThat(ServerFixture.response(frame).getLogRecords().getCommitIndex())
                 .isEqualTo(18);
 
