@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 public final class NodeAssembly {
     private static final long CHECK_MS = 500;
 
+    /** While the log does not grow, only every so many checks measure the disk and prune it. */
+    private static final int IDLE_CHECKS = 4;
+
     private final NodeHost host;
     private final PeerNetwork network;
     private final DataDirectory storage;
@@ -58,6 +61,8 @@ public final class NodeAssembly {
     private final StatusReport report;
     private final RequestDispatcher requests;
     private MemoryPlan memory;
+    private long prunedAtIndex = -1;
+    private int idleChecks;
     private @Nullable Shutdown shutdown;
     private @Nullable CompletableFuture<Void> fileCheck;
 
@@ -179,7 +184,11 @@ public final class NodeAssembly {
         grace.observe(status.log(), status.machine().size());
         tracer.tick();
         requests.activity().sample();
-        archive.prune(host.wallTimeMs());
+        if (status.log().lastIndex() != prunedAtIndex || ++idleChecks == IDLE_CHECKS) {
+            prunedAtIndex = status.log().lastIndex();
+            idleChecks = 0;
+            archive.prune(host.wallTimeMs());
+        }
         recorder.check(node, host.nanoTime(), host.wallTimeMs());
         host.schedule(this::check, CHECK_MS);
     }

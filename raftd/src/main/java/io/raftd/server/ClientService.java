@@ -45,6 +45,10 @@ public final class ClientService implements AutoCloseable {
     static final long SHORT_STUCK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long SWEEP_MS = 50;
+
+    /** The interval while nothing has a deadline. It suffices for the {@link RunningClock}. */
+    private static final long IDLE_SWEEP_MS = 500;
+
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
     /** The memory that a pending request takes besides its bytes and fields. */
@@ -66,7 +70,10 @@ public final class ClientService implements AutoCloseable {
     private final Pools pools;
     private final MemorySemaphore answers;
     private final LocalRequests local;
-    private final Future<?> sweeping;
+    private final EventLoop loop;
+    private final Consumer<Throwable> fatal;
+    private Future<?> sweeping;
+    private boolean idle;
     private List<ClientConnection> dirty = new ArrayList<>();
 
     private long announcedConfiguration;
@@ -116,13 +123,9 @@ public final class ClientService implements AutoCloseable {
         authorizer()
                 .onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
         local = new LocalRequests(this, output(), pools.requests(), pools.clients());
-        this.sweeping = loop.scheduleWithFixedDelay(
-                        this::tick, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
-                .addListener(ended -> {
-                    if (!ended.isCancelled()) {
-                        fatal.accept(ended.cause());
-                    }
-                });
+        this.loop = loop;
+        this.fatal = fatal;
+        sweeping = tickAfter(SWEEP_MS);
     }
 
     /** Returns a handler for a new client connection. */
@@ -151,6 +154,24 @@ public final class ClientService implements AutoCloseable {
         long now = ticker.nanoTime();
         clock.advance(now);
         sweep(now);
+        idle = checks.isEmpty() && !local.hasWaiting();
+        sweeping = tickAfter(idle ? IDLE_SWEEP_MS : SWEEP_MS);
+    }
+
+    private Future<?> tickAfter(long ms) {
+        return loop.schedule(this::tick, ms, TimeUnit.MILLISECONDS).addListener(ended -> {
+            if (ended.cause() != null && !ended.isCancelled()) {
+                fatal.accept(ended.cause());
+            }
+        });
+    }
+
+    /** Makes the sweeps frequent again, because something has a deadline now. */
+    void expectDeadline() {
+        if (idle && sweeping.cancel(false)) {
+            idle = false;
+            sweeping = tickAfter(SWEEP_MS);
+        }
     }
 
     /**
@@ -191,6 +212,7 @@ public final class ClientService implements AutoCloseable {
     Check schedule(ClientConnection connection, long due) {
         Check check = new Check(due, checkNumber++, connection);
         checks.add(check);
+        expectDeadline();
         return check;
     }
 

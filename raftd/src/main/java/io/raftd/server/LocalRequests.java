@@ -99,6 +99,10 @@ public final class LocalRequests {
         return service.arrival(origin, caller, 0, bytes, request);
     }
 
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
     void expire(long now, NodeStatus status) {
         if (!waiting.isEmpty()) {
             // etcd's clients set deadlines of their own, and need no interim response.
@@ -155,6 +159,7 @@ public final class LocalRequests {
         @Override
         public void await(ClientRequest<?> pending) {
             waiting.add(pending);
+            service.expectDeadline();
         }
 
         @Override

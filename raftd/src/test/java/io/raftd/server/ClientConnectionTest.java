@@ -142,7 +142,7 @@ class ClientConnectionTest {
                 .as("no update is sent while the members are unchanged")
                 .isNull();
         server.configurationIndex = 20;
-        server.pass(100);
+        server.pass(500);
         for (EmbeddedChannel each : List.of(client, second)) {
             Frame update = Objects.requireNonNull(next(each), "no update was sent");
             assertThat(update.kind()).isEqualTo(FrameKind.WELCOME);
@@ -266,12 +266,20 @@ class ClientConnectionTest {
     }
 
     @Test
+    void deadlineIsKeptAfterAnIdleTime() {
+        server.pass(100);
+        client.writeInbound(frame(1, put(1, "k").setTimeoutMs(10), VALUE));
+        server.pass(100);
+        expect(client, 1, ErrorCode.UNKNOWN_OUTCOME);
+    }
+
+    @Test
     void reportsExceptionFromTimeoutCheck() {
         server.pass(100);
         assertThat(server.failures).isEmpty();
         RuntimeException bug = new IllegalStateException("a bug");
         server.brokenBy = bug;
-        server.pass(100);
+        server.pass(500);
         assertThat(server.failures).containsExactly(bug);
     }
 
