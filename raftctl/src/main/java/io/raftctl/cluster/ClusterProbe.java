@@ -101,9 +101,10 @@ public final class ClusterProbe implements Closeable {
     }
 
     private List<Sighting> settled(Duration timeout) {
+        List<Sighting> first = CrowdedNodes.poll(machine, timeout, this::statuses, this::combine);
         return withStalls(new SecondLook(
                         machine,
-                        statuses(timeout),
+                        first,
                         this::combine,
                         address -> client.ask(address, QUERY, timeout))
                 .sightings());

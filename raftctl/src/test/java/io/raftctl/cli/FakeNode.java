@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ public final class FakeNode extends ScriptedNode {
 
     private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
     private volatile @Nullable String denial;
+    private final AtomicInteger ignored = new AtomicInteger();
 
     /** Starts to listen on {@code port}. Port 0 picks any free port. */
     FakeNode(String id, ByteString disk, int port, FakeCluster cluster) throws IOException {
@@ -115,6 +117,9 @@ public final class FakeNode extends ScriptedNode {
 
     @Override
     protected void greet(Exchange exchange) throws IOException {
+        if (ignored.getAndDecrement() > 0) {
+            return;
+        }
         if (denial != null) {
             exchange.refuse(ErrorCode.DENIED, denial);
         } else {
@@ -127,5 +132,10 @@ public final class FakeNode extends ScriptedNode {
         Answer answer = cluster.answer(this, request, body);
         exchange.answer(
                 ((Response) filter.apply(answer.response.build())).toBuilder(), answer.body);
+    }
+
+    /** Leaves the next connections without a greeting. */
+    public void ignore(int connections) {
+        ignored.set(connections);
     }
 }

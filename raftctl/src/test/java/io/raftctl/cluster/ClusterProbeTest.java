@@ -14,9 +14,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the clock offsets that {@link ClusterProbe} reports after it has polled all nodes. */
+/** Checks what {@link ClusterProbe} reports after it has polled all nodes. */
 class ClusterProbeTest {
     @Test
     void silentNodeDoesNotSkewTheClockOffsetsOfOthers() throws IOException {
@@ -40,6 +43,43 @@ class ClusterProbeTest {
                         .allSatisfy(sighting ->
                                 assertThat(sighting.clockOffsetMs()).isBetween(59_400L, 60_600L));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void memberThatTheOthersHearIsAskedAgain(int number) throws IOException {
+        try (FakeCluster cluster = new FakeCluster();
+                ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
+                        Endpoint.parseList(cluster.endpoints()),
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(1))))) {
+            cluster.node(number).ignore(1);
+            assertThat(probe.view(ClusterProbe.MAX_LAG, Duration.ofSeconds(30)).reasons())
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void silentLeaderIsUpOnlyIfItCommitsMeanwhile(int entriesPerAnswer) throws IOException {
+        AtomicLong commit = new AtomicLong(100);
+        try (FakeCluster cluster = new FakeCluster();
+                ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
+                        Endpoint.parseList(cluster.endpoints()),
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(1))))) {
+            cluster.on(
+                    Request.OpCase.STATUS,
+                    (node, request, body) -> FakeNode.Answer.of(Response.newBuilder()
+                            .setStatus(node.status()
+                                    .setCommitIndex(commit.addAndGet(entriesPerAnswer)))));
+            cluster.node(1).ignore(100);
+            assertThat(probe.view(ClusterProbe.MAX_LAG, Duration.ofSeconds(30))
+                            .reasons()
+                            .toString())
+                    .contains(
+                            entriesPerAnswer == 0 ? "n1 is unreachable" : "n1 is up according to");
         }
     }
 }

@@ -223,7 +223,9 @@ final class Trial {
         return JsonParser.parseString(ended.out()).getAsJsonObject();
     }
 
-    /** A node may be busy or lag, but all of them run, and the cluster has its quorum. */
+    /**
+     * A node may be busy, lag or answer late, but all of them run, and the cluster has its quorum.
+     */
     private void checkStatus(EtcdTestClient witness) throws Exception {
         if (raftd == null) {
             assertThat(witness.status().getLeader()).as("the leader").isNotZero();
@@ -232,7 +234,7 @@ final class Trial {
         JsonObject status = json(look(raftd, "status"));
         String reasons = status.get("reasons").toString();
         assertThat(status.get("health").getAsString()).as(reasons).isNotEqualTo("unavailable");
-        assertThat(reasons).doesNotContain("\"unreachable\"", "\"cut_off\"");
+        assertThat(reasons).doesNotContain("is unreachable", "\"cut_off\"");
     }
 
     /** Records a failure instead of throwing it, so that one run shows them all. */
