@@ -39,7 +39,7 @@ final class BudgetCheck implements DoctorCheck {
                                 + amount(pool, pool.getLimit())
                                 + (pool.getInBytes() ? " for " : " ") + pool.getName(),
                         Step.run("doctor"))
-                .first(Step.of("see with raftctl clients who keeps taking more, or " + more))
+                .first(Step.of("look for a client that keeps taking more, or " + more))
                 .explained("The largest part, " + amount(pool, pool.getLargestUsed()) + ", goes to "
                         + pool.getLargest() + ".")
                 .with("pool", pool.getName())

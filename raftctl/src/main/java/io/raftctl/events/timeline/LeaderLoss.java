@@ -175,15 +175,20 @@ final class LeaderLoss {
 
     /**
      * Returns whether the date is only the start of its witnesses' pause, through which the leader
-     * may have gone on. Only the leader's journal could tell.
+     * may have gone on with the other voters. Only the leader's journal could tell.
      */
     boolean isOnlyABound() {
         Long ms = dateMs;
         return ms != null
                 && end == null
                 && !measured.isEmpty()
-                && measured.keySet().stream()
-                        .allMatch(node -> pauseBefore(node, ms + WAKING_MS) != null);
+                && voters.stream().filter(node -> !wasPausedAt(node, ms)).count()
+                        >= Voters.majority(voters.size())
+                && measured.keySet().stream().allMatch(node -> wasPausedAt(node, ms));
+    }
+
+    private boolean wasPausedAt(String node, long ms) {
+        return pauseBefore(node, ms + WAKING_MS) != null;
     }
 
     /** Returns when a voter was last stopped while it still followed this leader, or 0. */
