@@ -65,18 +65,20 @@ run_raftctl() (
     exec "$java_home/bin/java" ${flag:+"$flag"} $raftctl_flags io.raftctl.Main "$@"
 ) </dev/null >>"$work/log" 2>&1
 
-# Starts three nodes that take clients with and without TLS, and records the first. Fails if one is
-# not ready: another process may own its port, and must get no request.
+# Starts three nodes that take clients with and without TLS, and records the first. The third waits
+# to be added. Fails if one is not ready: another process may own its port, and must get no request.
 start_nodes() {
     port=$((20000 + $$ % 10000))
     first=127.0.0.1:$port
-    members=r0=$first,r1=127.0.0.1:$((port + 1)),r2=127.0.0.1:$((port + 2))
-    run_raftctl '' tls init "$work/pki" "$members" --days 1 || return
+    third=127.0.0.1:$((port + 2))
+    members=r0=$first,r1=127.0.0.1:$((port + 1))
+    run_raftctl '' tls init "$work/pki" "$members,r2=$third" --days 1 || return
     flag=$(recording raftd)
     for i in 0 1 2; do
+        seeds=--bootstrap=$members
+        [ "$i" != 2 ] || seeds=--join=$first
         run_raftd "$flag" --id "r$i" --listen "127.0.0.1:$((port + i))" --data "$work/r$i" \
-            --tls "$work/pki/r$i" --accept-plain --bootstrap "$members" \
-            --ready-file "$work/ready$i" &
+            --tls "$work/pki/r$i" --accept-plain "$seeds" --ready-file "$work/ready$i" &
         daemons="$daemons $!" flag=-XX:TieredStopAtLevel=1
     done
     i=0
@@ -87,12 +89,17 @@ start_nodes() {
     done
 }
 
-# Prints the verbs of the training run. The recorded node leads first and follows later. Only a
-# build adds load, whose profiles let a node reach its full speed sooner: an installation must not
-# take the processor and the disk from a node that runs on the same machine.
+# Prints the verbs of the training run, which ends at the first that fails. The recorded node
+# leads first and follows later. Only a build adds load, whose profiles let a node reach its full
+# speed sooner: an installation must not take the processor and the disk from a node that runs on
+# the same machine.
 training_verbs() {
     printf '%s\n' 'wait leader --timeout 30s' 'leader transfer r0' 'kv put key value' \
-        'kv get key' "kv get key --tls '$work/pki/admin'" 'kv scan' status 'member list' version --help health
+        "member add r2 $third" 'member remove r2 --dry-run' 'member list' \
+        'kv get key' "kv get key --tls '$work/pki/admin'" 'kv scan' status elections 'log show' \
+        'snapshot take' 'snapshot list' "snapshot save '$work/backup.snap'" 'kv del key' \
+        "snapshot restore '$work/backup.snap' --yes" 'snapshot install r1 --force' \
+        'dashboard --once' version --help 'wait healthy --timeout 5s' doctor
 }
 load_verbs() {
     [ -z "$loaded" ] || printf 'bench %s --keep --warmup 4ms --duration %s\n' W2 3s W3 1s W4 1s

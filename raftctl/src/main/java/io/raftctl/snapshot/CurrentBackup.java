@@ -13,8 +13,10 @@ import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Output;
 import io.raftd.files.AtomicFile;
+import io.raftd.files.Sha256;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.storage.snapshot.SnapshotReader.Parser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -99,22 +101,37 @@ final class CurrentBackup {
         try (AtomicFile out = AtomicFile.create(
                 target, e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e)))) {
             Contents contents = download(snapshots, taken, out::write, progress);
-            verify(globals, out, target, taken.getBytes(), contents.checksum());
+            // The download was parsed already, so equal bytes are enough.
+            readBack(globals, out, target, taken.getBytes(), in -> {
+                requireSame(Sha256.hexOf(in), contents.checksum());
+                return contents;
+            });
             out.publish();
             return contents;
         }
     }
 
-    /** Reads a written file back, and checks that it has the checksum. */
+    /** Reads a written file back, and checks that it is a snapshot with this checksum. */
     static Contents verify(
             Globals globals, AtomicFile file, Path target, long bytes, String checksum) {
+        return readBack(globals, file, target, bytes, in -> {
+            Contents stored = SnapshotFile.read(target.toString(), in);
+            requireSame(stored.checksum(), checksum);
+            return stored;
+        });
+    }
+
+    private static void requireSame(String checksum, String expected) {
+        if (!checksum.equals(expected)) {
+            throw new DamageException("its content has changed", List.of());
+        }
+    }
+
+    private static Contents readBack(
+            Globals globals, AtomicFile file, Path target, long bytes, Parser<Contents> check) {
         try (InputStream in =
                 globals.delayedProgress().reading(target.toString(), bytes, file.readBack())) {
-            Contents stored = SnapshotFile.read(target.toString(), in);
-            if (!stored.checksum().equals(checksum)) {
-                throw new DamageException("its content has changed", List.of());
-            }
-            return stored;
+            return check.parse(in);
         } catch (DamageException e) {
             throw new NodeAttempts.FinalException(new Failure(
                             ErrorCode.CORRUPT,

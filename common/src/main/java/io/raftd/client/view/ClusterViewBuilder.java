@@ -14,8 +14,9 @@ import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -368,7 +369,8 @@ final class ClusterViewBuilder {
      * not answer.
      */
     private void addOthers() {
-        Set<Status> members = new HashSet<>();
+        // The hash code of a message would make protobuf build all its descriptors.
+        Set<Status> members = Collections.newSetFromMap(new IdentityHashMap<>());
         nodes.forEach(node -> members.add(node.status()));
         for (Sighting s : answers.values()) {
             Status status = s.status();

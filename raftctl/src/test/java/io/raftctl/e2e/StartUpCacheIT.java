@@ -1,0 +1,61 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.testing.Ended;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Checks that the training run of {@code common/bin/train.sh} covers the everyday verbs. */
+class StartUpCacheIT {
+    /** A verb that the training run omits loads 100 to 800 classes from outside the cache. */
+    private static final int MOST_UNCACHED = 70;
+
+    @RegisterExtension
+    private final OperatedCluster daemons = new OperatedCluster();
+
+    @Test
+    void verbsOfTheTourLoadTheirClassesFromTheCache() throws IOException {
+        daemons.bootstrap(2);
+        daemons.join("n3");
+        daemons.awaitHealthy();
+        Path backup = daemons.directory().resolve("backup.snap");
+        for (String verb : List.of(
+                "wait healthy",
+                "kv put greeting hello",
+                "member add n3 " + daemons.address(3),
+                "leader transfer n1",
+                "status",
+                "doctor",
+                "dashboard --once",
+                "elections",
+                "log show",
+                "snapshot take",
+                "snapshot install n2 --force",
+                "snapshot save " + backup,
+                "kv del greeting",
+                "snapshot restore " + backup + " --yes",
+                "kv get greeting",
+                "member remove n3 --yes")) {
+            assertThat(uncachedClasses(verb)).as(verb).hasSizeLessThanOrEqualTo(MOST_UNCACHED);
+        }
+    }
+
+    private List<String> uncachedClasses(String verb) throws IOException {
+        Path log = Files.createTempFile(daemons.directory(), "classes", ".log");
+        Map<String, String> environment = new HashMap<>(daemons.environment());
+        environment.put("RAFTCTL_JAVA_OPTS", "-Xlog:class+load:file=" + log + ":none:filecount=0");
+        Ended ended = Launchers.raftctl(Launchers.ROOT, environment, List.of(verb.split(" ")));
+        assertThat(ended.exit()).as(ended.err()).isLessThanOrEqualTo(verb.equals("doctor") ? 1 : 0);
+        // A class-data archive cannot hold the classes that the JVM generates, such as lambdas.
+        return Files.readAllLines(log).stream()
+                .filter(line -> !line.contains("shared objects file") && !line.contains("/0x"))
+                .toList();
+    }
+}
