@@ -96,7 +96,7 @@ final class Cluster implements AutoCloseable {
         return new ClosedLoop(workload, clients);
     }
 
-    private ClosedLoop.Usage usage() throws IOException {
+    ClosedLoop.Usage usage() throws IOException {
         Duration cpuTime = Stream.of(nodes)
                 .map(node -> node.info().totalCpuDuration().orElseThrow())
                 .reduce(Duration.ZERO, Duration::plus);
@@ -158,8 +158,8 @@ final class Cluster implements AutoCloseable {
         return Stream.of(nodes).map(Process::pid).toList();
     }
 
-    List<String> readCommand() {
-        return subject.readCommand(port(leader()));
+    List<String> verb(String words) {
+        return subject.verb(port(leader()), words);
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -46,23 +45,16 @@ final class Comparison {
             }
         }
         for (int round = 0; round < pace.rounds(); round++) {
-            for (Subject subject : rotated(subjects, round)) {
+            for (Subject subject : pace.rotated(subjects, round)) {
                 try (Cluster cluster = new Cluster(subject, directory)) {
                     measureIdle(subject.name(), cluster);
                 }
                 try (Cluster cluster = new Cluster(subject, directory)) {
-                    measure(subject.name(), cluster, rotated(LOADS, round));
+                    measure(subject.name(), cluster, pace.rotated(LOADS, round));
                 }
             }
         }
         return List.of(rates, cpu, written, others);
-    }
-
-    /** Returns the list from another start. The starts of the rounds are spread evenly. */
-    private <T> List<T> rotated(List<T> list, int round) {
-        List<T> order = new ArrayList<>(list);
-        Collections.rotate(order, -round * Math.max(1, list.size() / pace.rounds()));
-        return order;
     }
 
     /**
@@ -71,7 +63,7 @@ final class Comparison {
      */
     private void measureIdle(String name, Cluster cluster) throws IOException {
         others.add("Memory of an idle node (MiB)", name, cluster.mostMemoryMib());
-        List<String> read = cluster.readCommand();
+        List<String> read = cluster.verb("kv get key");
         if (!read.isEmpty()) {
             others.add("One read from the command line (ms)", name, medianMs(read));
         }

@@ -1,10 +1,12 @@
 package io.raftd.benchmarks;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         showDefaultValues = true,
         description = "Measure raftd and other systems on this machine, and print the medians as"
-                + " Markdown tables. With the defaults, this takes about 45 minutes and 20 GiB.",
+                + " Markdown tables. With the defaults, this takes about 80 minutes and 20 GiB.",
         footer = {
             "%nExamples:",
             "  raftctl/bench/run /var/tmp",
@@ -27,6 +29,9 @@ import picocli.CommandLine.Parameters;
 public final class Main implements Callable<Integer> {
     private enum Part {
         SYSTEMS,
+        STEADY,
+        VERBS,
+        BACKUP,
         STEPS,
         KEYS
     }
@@ -49,8 +54,9 @@ public final class Main implements Callable<Integer> {
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            defaultValue = "systems,steps,keys",
-            description = "compare systems; time the steps of a write; fill large stores")
+            defaultValue = "systems,steady,verbs,backup,steps,keys",
+            description =
+                    "compare systems at full load; idle and at a steady load; time the operator's verbs; a backup and an install; the steps of a write; fill large stores")
     private List<Part> parts;
 
     @Option(
@@ -100,7 +106,9 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (with.contains(Name.ETCD) && parts.contains(Part.SYSTEMS) && !Programs.exists(etcd)) {
+        if (with.contains(Name.ETCD)
+                && !Collections.disjoint(parts, List.of(Part.SYSTEMS, Part.STEADY, Part.VERBS))
+                && !Programs.exists(etcd)) {
             System.err.println("run: cannot find '" + etcd + "'");
             System.err.println(
                     "  next: install etcd, name it with --etcd, or leave it out of --with");
@@ -119,9 +127,13 @@ public final class Main implements Callable<Integer> {
             versions.add(new Raftd(checkout.getFileName().toString(), checkout));
         }
         Path cluster = work.resolve("cluster");
+        Path pki = work.resolve("pki");
         for (Part part : parts) {
             List<Figures> tables = switch (part) {
-                case SYSTEMS -> new Comparison(cluster, pace).of(subjects(versions, work));
+                case SYSTEMS -> new Comparison(cluster, pace).of(subjects(versions, pki));
+                case STEADY -> List.of(new SteadyState(cluster, pace).of(etcdApis(versions, pki)));
+                case VERBS -> operatorVerbs(versions, cluster, pace, pki);
+                case BACKUP -> List.of(new Backups(cluster, pace).of(versions));
                 case STEPS -> List.of(WriteSteps.of(versions.get(0), cluster, pace));
                 case KEYS -> List.of(new LargeStores(cluster, pace).of(versions, keys));
             };
@@ -130,20 +142,46 @@ public final class Main implements Callable<Integer> {
         return 0;
     }
 
-    private List<Subject> subjects(List<Raftd> versions, Path work) {
-        Raftd secured = new Raftd("with TLS", CHECKOUT, work.resolve("pki"), Subject.HEAP);
+    private List<Subject> subjects(List<Raftd> versions, Path pki) throws IOException {
+        Raftd secured = versions.get(0).secured("with TLS", pki);
         List<Subject> subjects = new ArrayList<>();
         for (Name name : with) {
             subjects.addAll(
                     switch (name) {
                         case RAFTD -> versions;
                         case TLS -> List.of(secured);
-                        case GRPC -> List.of(EtcdApi.ofRaftd(versions.get(0)));
-                        case ETCD -> List.of(EtcdApi.ofEtcd(etcd));
+                        case GRPC ->
+                            List.of(EtcdApi.ofRaftd("through etcd's API", versions.get(0)));
+                        case ETCD -> List.of(EtcdApi.ofEtcd(etcd, null));
                         case ZOOKEEPER -> List.of(new ZooKeeperEnsemble());
                         case JRAFT -> List.of(new Jraft());
                     });
         }
         return subjects;
+    }
+
+    private List<EtcdApi> etcdApis(List<Raftd> versions, Path pki) throws IOException {
+        List<EtcdApi> subjects = new ArrayList<>();
+        for (Raftd version : versions) {
+            subjects.add(EtcdApi.ofRaftd(version.name(), version.secured(version.name(), pki)));
+        }
+        if (with.contains(Name.ETCD)) {
+            subjects.add(EtcdApi.ofEtcd(etcd, pki));
+        }
+        return subjects;
+    }
+
+    private List<Figures> operatorVerbs(List<Raftd> versions, Path cluster, Pace pace, Path pki)
+            throws Exception {
+        List<Subject> plain = new ArrayList<>(versions);
+        List<Subject> secured = new ArrayList<>();
+        for (Raftd version : versions) {
+            secured.add(version.secured(version.name(), pki));
+        }
+        if (with.contains(Name.ETCD)) {
+            plain.add(EtcdApi.ofEtcd(etcd, null));
+            secured.add(EtcdApi.ofEtcd(etcd, pki));
+        }
+        return new OperatorVerbs(cluster, pace).of(plain, secured);
     }
 }

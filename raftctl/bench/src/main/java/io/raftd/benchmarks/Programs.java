@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,11 +18,15 @@ final class Programs {
 
     /** Runs a program and returns its output. Its errors go to ours. */
     static String output(ProcessBuilder builder) throws IOException {
+        return output(builder, 0);
+    }
+
+    static String output(ProcessBuilder builder, int worstExit) throws IOException {
         Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         int exit = process.onExit().join().exitValue();
-        if (exit != 0) {
+        if (exit > worstExit) {
             throw new IOException(String.join(" ", builder.command()) + ": exit code " + exit);
         }
         return output;
@@ -62,6 +67,15 @@ final class Programs {
             sum += number(pid, "io", "write_bytes");
         }
         return sum;
+    }
+
+    /** Returns the CPU time of all children of this process that have ended. */
+    static Duration cpuTimeOfChildren() throws IOException {
+        String stat = Files.readString(Path.of("/proc/self/stat"));
+        // The fields 16 and 17 count hundredths of a second. The third follows the name.
+        List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
+        return Duration.ofMillis(
+                10 * (Long.parseLong(fields.get(13)) + Long.parseLong(fields.get(14))));
     }
 
     private static long number(long pid, String file, String field) throws IOException {

@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * One version of raftd with the history on, and this checkout's client library.
  *
- * @param pki where the certificates are to be, or null for no TLS
+ * @param pki the directory of the certificates, or null for no TLS
  */
 record Raftd(String name, Path checkout, Path pki, String javaOptions) implements Subject {
     Raftd(String name, Path checkout) {
@@ -33,15 +33,21 @@ record Raftd(String name, Path checkout, Path pki, String javaOptions) implement
                 "--listen=" + address(ports.client(node)),
                 "--bootstrap=" + members);
         if (pki != null) {
-            if (!Files.exists(pki)) {
-                Programs.output(
-                        new ProcessBuilder(raftctl(), "tls", "init", pki.toString(), members));
-            }
             command.command().add("--tls=" + pki.resolve("n" + node));
         }
         command.environment()
                 .merge("RAFTD_JAVA_OPTS", javaOptions, (operators, ours) -> ours + " " + operators);
         return command;
+    }
+
+    /** Returns this version with TLS, and creates the certificates unless they exist. */
+    Raftd secured(String newName, Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            String members = Subject.members(node -> address(7001 + node));
+            Programs.output(
+                    new ProcessBuilder(raftctl(), "tls", "init", directory.toString(), members));
+        }
+        return new Raftd(newName, checkout, directory, javaOptions);
     }
 
     static Path readyFile(Path data) {
@@ -72,18 +78,14 @@ record Raftd(String name, Path checkout, Path pki, String javaOptions) implement
         }
     }
 
-    @Override
-    public List<String> readCommand(int port) {
-        return verb(port, "kv get key");
-    }
-
     /** Runs a verb of raftctl, whose words are split at spaces. */
     JsonObject json(int port, String words) throws IOException {
         String output = Programs.output(new ProcessBuilder(verb(port, words + " -q -o json")));
         return JsonParser.parseString(output).getAsJsonObject();
     }
 
-    private List<String> verb(int port, String words) {
+    @Override
+    public List<String> verb(int port, String words) {
         List<String> command = new ArrayList<>(List.of(raftctl()));
         command.addAll(List.of(words.split(" ")));
         command.add("--endpoints=" + address(port));

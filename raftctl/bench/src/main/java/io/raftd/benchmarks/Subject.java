@@ -30,8 +30,8 @@ interface Subject {
     /** Runs once, when a new cluster has its leader at this port. */
     default void prepare(int port) throws IOException {}
 
-    /** Returns the system's own command that reads a key at this port, or nothing. */
-    default List<String> readCommand(int port) {
+    /** Returns the system's own command for a verb of raftctl at this port, or nothing. */
+    default List<String> verb(int port, String words) {
         return List.of();
     }
 
