@@ -22,13 +22,14 @@ _raftctl_takes() {
     case $1:$2 in
     'status:--interval') values='' ;;
     'doctor:--max-lag') values='' ;;
-    'dashboard:--refresh') values='' ;;
+    'dashboard:--interval' | 'dashboard:--refresh') values='' ;;
     'dashboard:--view') values='overview elections network log events speed locks keys clients' ;;
     'dashboard:--record') values='@files' ;;
     'dashboard:--replay') values='@files' ;;
     'elections history:--data-dir') values='@directories' ;;
     'elections history:--since') values='' ;;
     'elections history:--until') values='' ;;
+    'elections history:--last') values='' ;;
     'elections watch:--since') values='' ;;
     'elections watch:--until') values='' ;;
     'elections watch:--data-dir') values='@directories' ;;
@@ -98,6 +99,7 @@ _raftctl_takes() {
     'snapshot restore:--data-dir') values='@directories' ;;
     'snapshot restore:--id') values='' ;;
     'snapshot restore:--listen') values='' ;;
+    'snapshot restore:--config') values='@files' ;;
     'snapshot restore:--bump-revision') values='' ;;
     'snapshot restore:--stall-timeout') values='' ;;
     'snapshot install:--stall-timeout') values='' ;;
@@ -121,7 +123,9 @@ _raftctl_takes() {
     'playground heal:--dir') values='@directories' ;;
     'playground destroy:--dir') values='@directories' ;;
     'health:--max-lag') values='' ;;
+    'events:--node') values='@members' ;;
     'events:--data-dir') values='@directories' ;;
+    'events:--last') values='' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
     'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot' ;;
@@ -193,7 +197,7 @@ _raftctl_takes() {
     'bench put:--distribution') values='uniform zipf sequential' ;;
     'bench put:--warmup') values='' ;;
     'bench put:--duration') values='' ;;
-    'bench put:--every') values='' ;;
+    'bench put:--interval' | 'bench put:--every') values='' ;;
     'bench get:--clients') values='' ;;
     'bench get:--inflight') values='' ;;
     'bench get:--rate') values='' ;;
@@ -202,7 +206,7 @@ _raftctl_takes() {
     'bench get:--distribution') values='uniform zipf sequential' ;;
     'bench get:--warmup') values='' ;;
     'bench get:--duration') values='' ;;
-    'bench get:--every') values='' ;;
+    'bench get:--interval' | 'bench get:--every') values='' ;;
     'bench mixed:--clients') values='' ;;
     'bench mixed:--inflight') values='' ;;
     'bench mixed:--rate') values='' ;;
@@ -211,26 +215,26 @@ _raftctl_takes() {
     'bench mixed:--distribution') values='uniform zipf sequential' ;;
     'bench mixed:--warmup') values='' ;;
     'bench mixed:--duration') values='' ;;
-    'bench mixed:--every') values='' ;;
+    'bench mixed:--interval' | 'bench mixed:--every') values='' ;;
     'bench mixed:--reads') values='' ;;
     'bench W1:--warmup') values='' ;;
     'bench W1:--duration') values='' ;;
-    'bench W1:--every') values='' ;;
+    'bench W1:--interval' | 'bench W1:--every') values='' ;;
     'bench W2:--warmup') values='' ;;
     'bench W2:--duration') values='' ;;
-    'bench W2:--every') values='' ;;
+    'bench W2:--interval' | 'bench W2:--every') values='' ;;
     'bench W3:--warmup') values='' ;;
     'bench W3:--duration') values='' ;;
-    'bench W3:--every') values='' ;;
+    'bench W3:--interval' | 'bench W3:--every') values='' ;;
     'bench W4:--warmup') values='' ;;
     'bench W4:--duration') values='' ;;
-    'bench W4:--every') values='' ;;
+    'bench W4:--interval' | 'bench W4:--every') values='' ;;
     'bench W5:--warmup') values='' ;;
     'bench W5:--duration') values='' ;;
-    'bench W5:--every') values='' ;;
+    'bench W5:--interval' | 'bench W5:--every') values='' ;;
     'bench W6:--warmup') values='' ;;
     'bench W6:--duration') values='' ;;
-    'bench W6:--every') values='' ;;
+    'bench W6:--interval' | 'bench W6:--every') values='' ;;
     'bench W7:--trials') values='' ;;
     'bench W7:--dir') values='@directories' ;;
     'bench W8:--entries') values='' ;;
@@ -242,7 +246,7 @@ _raftctl_takes() {
     'bench W10:--trials') values='' ;;
     'shell:-f' | 'shell:--file') values='@files' ;;
     *:-e | *:--endpoints) values='' ;;
-    *:--context) values='' ;;
+    *:--context) values='@contexts' ;;
     *:-o | *:--output) values='table wide json jsonl' ;;
     *:-w | *:--write-out) values='table wide json jsonl' ;;
     *:--timeout) values='' ;;
@@ -267,19 +271,19 @@ _raftctl_place() {
         verbs='status doctor dashboard elections log kv lock member leader restart snapshot playground health events clients trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
-        options+=' --watch --interval'
+        options+=' --follow --watch --interval'
         ;;
     'doctor')
         options+=' --max-lag'
         ;;
     'dashboard')
-        options+=' --readonly --refresh --ascii --no-mouse --once --view --record --replay'
+        options+=' --readonly --interval --refresh --ascii --no-mouse --once --view --record --replay'
         ;;
     'elections')
         verbs='history watch'
         ;;
     'elections history')
-        options+=' --data-dir --since --until'
+        options+=' --data-dir --since --until --last'
         ;;
     'elections watch')
         options+=' --since --until --data-dir'
@@ -415,7 +419,7 @@ _raftctl_place() {
         arguments=('@members')
         ;;
     'snapshot save')
-        options+=' --keep --config --node --stale --data-dir --before --at --overwrite --stall-timeout'
+        options+=' --keep --config --node --stale --data-dir --before --at --overwrite --dry-run --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot inspect')
@@ -429,11 +433,11 @@ _raftctl_place() {
         arguments=('@files' '@files')
         ;;
     'snapshot restore')
-        options+=' --prefix --data-dir --id --listen --bump-revision --dry-run --stall-timeout'
+        options+=' --prefix --data-dir --id --listen --config --bump-revision --dry-run --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot install')
-        options+=' --force --stall-timeout'
+        options+=' --force --dry-run --stall-timeout'
         arguments=('@members')
         ;;
     'playground')
@@ -487,7 +491,8 @@ _raftctl_place() {
         options+=' --max-lag --local --nagios'
         ;;
     'events')
-        options+=' --data-dir --since --until --type --follow'
+        options+=' --node --data-dir --last --since --until --type --follow'
+        arguments=('@members')
         ;;
     'trace')
         verbs='put show'
@@ -559,12 +564,12 @@ _raftctl_place() {
         arguments=('@directories' '')
         ;;
     'tls renew')
-        options+=' --days'
+        options+=' --days --dry-run'
         arguments=('@directories')
         rest=''
         ;;
     'tls rotate-ca')
-        options+=' --days --force'
+        options+=' --days --force --dry-run'
         arguments=('@directories')
         ;;
     'tls show')
@@ -667,31 +672,31 @@ _raftctl_place() {
         verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
         ;;
     'bench put')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --keep'
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep'
         ;;
     'bench get')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --keep --stale'
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --stale'
         ;;
     'bench mixed')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --every --keep --reads'
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --reads'
         ;;
     'bench W1')
-        options+=' --warmup --duration --every --keep'
+        options+=' --warmup --duration --interval --every --keep'
         ;;
     'bench W2')
-        options+=' --warmup --duration --every --keep'
+        options+=' --warmup --duration --interval --every --keep'
         ;;
     'bench W3')
-        options+=' --warmup --duration --every --keep'
+        options+=' --warmup --duration --interval --every --keep'
         ;;
     'bench W4')
-        options+=' --warmup --duration --every --keep'
+        options+=' --warmup --duration --interval --every --keep'
         ;;
     'bench W5')
-        options+=' --warmup --duration --every --keep'
+        options+=' --warmup --duration --interval --every --keep'
         ;;
     'bench W6')
-        options+=' --warmup --duration --every --keep'
+        options+=' --warmup --duration --interval --every --keep'
         ;;
     'bench W7')
         options+=' --trials --stop --dir'
@@ -710,6 +715,15 @@ _raftctl_place() {
         ;;
     'context add')
         options+=' --production --force'
+        ;;
+    'context remove')
+        arguments=('@contexts')
+        ;;
+    'context use')
+        arguments=('@contexts')
+        ;;
+    'context show')
+        arguments=('@contexts')
         ;;
     'shell')
         options+=' -f --file --no-history'

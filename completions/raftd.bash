@@ -21,6 +21,7 @@ _raftd_words() {
 _raftd_takes() {
     case $1:$2 in
     'stop:--timeout') values='' ;;
+    'reload:--timeout') values='' ;;
     *:--config) values='@files' ;;
     *:--id) values='' ;;
     *:--listen) values='' ;;
@@ -69,10 +70,13 @@ _raftd_place() {
     verbs='' options='-h --help -V --version --config --detach --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --enforce-ca-constraints --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
-        verbs='start stop check'
+        verbs='start stop status reload check'
         ;;
     'stop')
         options='-h --help -V --version --config --data --force --timeout'
+        ;;
+    'reload')
+        options='-h --help -V --version --config --data --timeout'
         ;;
     esac
 }

@@ -5,6 +5,8 @@ function __raftd_takes
     switch "$argv[1]:$argv[2]"
         case 'stop:--timeout'
             echo ''
+        case 'reload:--timeout'
+            echo ''
         case '*:--config'
             echo '@files'
         case '*:--id'
@@ -94,6 +96,8 @@ function __raftd_verbs
         case ''
             printf '%s\t%s\n' start 'Start the node in the background, unless it already runs'
             printf '%s\t%s\n' stop 'Stop the node of a data directory, and wait until it is gone'
+            printf '%s\t%s\n' status 'Say whether the node of a data directory runs: exit code 0, or 3 if not'
+            printf '%s\t%s\n' reload 'Make the node of a data directory reread its configuration and TLS files'
             printf '%s\t%s\n' check 'Check the configuration, directory, port, clock and disk'
     end
 end
@@ -110,6 +114,15 @@ function __raftd_options
             printf '%s\t%s\n' --data 'The data directory of this node'
             printf '%s\t%s\n' --force 'Stop even a node that has its data only in memory'
             printf '%s\t%s\n' --timeout 'Fail if the node has not ended by then'
+            return
+        case 'reload'
+            printf '%s\t%s\n' -h 'Show this help'
+            printf '%s\t%s\n' --help 'Show this help'
+            printf '%s\t%s\n' -V 'Print the version'
+            printf '%s\t%s\n' --version 'Print the version'
+            printf '%s\t%s\n' --config 'Read settings from a TOML file'
+            printf '%s\t%s\n' --data 'The data directory of this node'
+            printf '%s\t%s\n' --timeout 'Fail if the node has not reloaded by then'
             return
     end
     printf '%s\t%s\n' -h 'Show this help'

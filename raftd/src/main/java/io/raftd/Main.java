@@ -10,6 +10,8 @@ import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
 import io.raftd.files.Installation;
 import io.raftd.host.Detachment;
+import io.raftd.host.FormerOptions;
+import io.raftd.host.InitCommands;
 import io.raftd.host.OutputPaths;
 import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
@@ -46,10 +48,10 @@ public final class Main {
         if (Detachment.isAwaited()) {
             Detachment.begin();
         }
-        Runtime.getRuntime().halt(run(args).number());
+        Runtime.getRuntime().halt(run(args));
     }
 
-    private static ExitCode run(String[] args) throws InterruptedException {
+    private static int run(String[] args) throws InterruptedException {
         String version = version();
         DaemonConfig config;
         Flags.Invocation invocation;
@@ -60,25 +62,23 @@ public final class Main {
             invocation = new Flags(Build.describe(version)).parse(args);
             if (invocation.text() != null) {
                 System.out.print(invocation.text());
-                return ExitCode.STOPPED;
+                return 0;
+            }
+            if (invocation.verb().isForRunningNode()) {
+                return control(invocation);
             }
             options = options(invocation);
-            if (invocation.verb() == Verb.STOP) {
-                StopCommand stop = new StopCommand(
-                        DaemonConfig.data(options), invocation.timeout(), invocation.force());
-                System.out.println(TerminalText.escape(stop.run()));
-                return ExitCode.STOPPED;
-            }
+            FormerOptions.require(options, invocation.verb() == Verb.CHECK ? "check" : "start");
             warnings = options.warnings();
             config = DaemonConfig.of(options);
             logFile = Diagnostics.logFile(config, invocation.detach());
             OutputPaths.check(options, invocation.config());
             if (invocation.verb() == Verb.CHECK) {
                 warnings.forEach(Main::warn);
-                return new StartupCheck(config, System.out, System.err).run();
+                return new StartupCheck(config, System.out, System.err).run().number();
             }
             if (Boolean.getBoolean("raftd.onlyLook")) {
-                return new StartCommand(config).isRunning() ? ExitCode.STOPPED : ExitCode.FAILED;
+                return new StartCommand(config).isRunning() ? 0 : ExitCode.FAILED.number();
             }
             if (invocation.detach() != Detachment.isAwaited()) {
                 throw ExitException.usage(
@@ -90,7 +90,7 @@ public final class Main {
         } catch (ExitException e) {
             warnings.forEach(Main::warn);
             System.err.print(SystemdJournal.STDERR.mark(Level.ERROR, e.text() + "\n"));
-            return e.code();
+            return e.code().number();
         }
         Diagnostics diagnostics = new Diagnostics(config, logFile, invocation.detach());
         warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
@@ -99,7 +99,35 @@ public final class Main {
         Service service = new Service(config, version, options, reread, diagnostics);
         ExitCode code = serve(config, service, invocation.verb());
         diagnostics.flush();
-        return code;
+        return code.number();
+    }
+
+    private static int control(Flags.Invocation invocation) throws InterruptedException {
+        if (invocation.verb() == Verb.STOP) {
+            Path data = DaemonConfig.data(options(invocation));
+            StopCommand stop = new StopCommand(data, invocation.timeout(), invocation.force());
+            System.out.println(TerminalText.escape(stop.run()));
+            return 0;
+        }
+        boolean asks = invocation.verb() == Verb.STATUS;
+        InitCommands.Outcome outcome;
+        try {
+            SettingValues options = options(invocation);
+            InitCommands node = new InitCommands(DaemonConfig.data(options));
+            outcome = asks
+                    ? node.status(DaemonConfig.pidFile(options))
+                    : node.reload(invocation.timeout());
+        } catch (ExitException e) {
+            outcome = new InitCommands.Outcome(
+                    asks ? InitCommands.UNKNOWN : InitCommands.NOT_CONFIGURED,
+                    e.advice().text());
+        }
+        boolean fails = !asks && outcome.exit() != 0;
+        (fails ? "raftd: " + outcome.text() : outcome.text())
+                .lines()
+                .map(TerminalText::escape)
+                .forEach((fails ? System.err : System.out)::println);
+        return outcome.exit();
     }
 
     private static void warn(Advice warning) {

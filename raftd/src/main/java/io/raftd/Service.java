@@ -184,7 +184,7 @@ final class Service {
         return ignored;
     }
 
-    /** Tells {@code raftd start} and {@code raftd stop} how far the node has come. */
+    /** Tells the other verbs of raftd how far the node has come. */
     private void note(UnaryOperator<RunState> change) {
         try {
             synchronized (noting) {
@@ -454,29 +454,45 @@ final class Service {
             }
             LogWriter.setLevel(level);
             log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
-            warnOfChanges(current);
+            checkChanges(current, tls == null ? "" : tls.status().getProblem());
         } catch (ExitException e) {
-            log.error("{}", e.advice().within("configuration not reloaded"));
+            reloadFailed(e.advice().within("configuration not reloaded"));
             if (tls != null) {
                 tls.reloadFailed(String.valueOf(e.getMessage()));
             }
         }
     }
 
-    /**
-     * Logs a warning that lists the changed settings which take effect only after a restart. If the
-     * new settings are invalid, logs an error instead.
-     */
-    private void warnOfChanges(SettingValues current) {
+    /** Reports the reload, and the changed settings that take effect only after a restart. */
+    private void checkChanges(SettingValues current, String tlsProblem) {
         List<String> changed = current.needRestart(options);
-        if (changed.isEmpty()) {
-            return;
-        }
         try {
-            DaemonConfig.of(current);
-            log.warn("{} changed; next: restart raftd to apply the change", Phrases.and(changed));
+            String rest = "";
+            if (!changed.isEmpty()) {
+                DaemonConfig.of(current);
+                log.warn(
+                        "{} changed; next: restart raftd to apply the change",
+                        Phrases.and(changed));
+                rest = ", but needs a restart for " + Phrases.and(changed);
+            }
+            noteReload(
+                    !tlsProblem.isEmpty(),
+                    tlsProblem.isEmpty()
+                            ? config.id() + " has reloaded" + rest
+                            : "the old TLS files stay in use: " + tlsProblem);
         } catch (ExitException e) {
-            log.error("{}", e.advice().within("the next start will fail"));
+            reloadFailed(e.advice().within("the next start will fail"));
+        }
+    }
+
+    private void reloadFailed(Advice cause) {
+        log.error("{}", cause);
+        noteReload(true, cause.text());
+    }
+
+    private void noteReload(boolean failed, String text) {
+        if (directory != null) {
+            note(old -> old.reloaded(failed, text));
         }
     }
 }

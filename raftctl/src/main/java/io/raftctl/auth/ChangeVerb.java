@@ -1,6 +1,6 @@
 package io.raftctl.auth;
 
-import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.AuthChange;
@@ -33,7 +33,7 @@ abstract class ChangeVerb extends Verb implements Callable<Integer> {
     @Override
     public final void describe(Syntax syntax) {
         declare(syntax);
-        ChangePlan.dryRunOption(syntax)
+        SharedOptions.dryRun(syntax)
                 .about("show the change, but do not make it")
                 .flag(on -> dryRun = on);
     }

@@ -5,9 +5,9 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** The FILE parameter of the {@code raftctl snapshot} commands that read a snapshot file. */
 public final class SnapshotArgument {
@@ -29,9 +29,14 @@ public final class SnapshotArgument {
         syntax.parameter("FILE").about(about).takes(Path.class, value -> path = value);
     }
 
+    /** Returns the directory that the argument names, or null. */
+    public @Nullable Path directory() {
+        return !InputFile.isStream(path) && Files.isDirectory(path) ? path : null;
+    }
+
     /** Replaces a directory with the newest intact backup in it. */
     public void resolveDirectory(Globals globals) {
-        if (!InputFile.isStream(path) && Files.isDirectory(path)) {
+        if (directory() != null) {
             path = SavedBackup.newestIn(path, globals);
             globals.say("The newest intact backup is " + path);
         }

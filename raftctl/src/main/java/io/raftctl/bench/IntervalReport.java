@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An interim result of a running benchmark: the number of requests in one time interval. The option
- * {@code --every} prints such a report after each interval. The last interval ends when the
+ * {@code --interval} prints such a report after each interval. The last interval ends when the
  * benchmark stops sending requests.
  *
  * @param timeMs the end of the interval, in ms since the epoch

@@ -3,6 +3,7 @@ package io.raftctl.bench;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OptionValues;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.output.OutputFormat;
 import io.raftd.text.Phrases;
@@ -74,26 +75,25 @@ final class LoadOptions {
                 .takes(Duration.class, value -> duration = value);
     }
 
-    /** The {@code --every} option, which prints interim results while a load runs. */
+    /** The {@code --interval} option, which prints interim results while a load runs. */
     static final class Intervals {
         private @Nullable Duration every;
 
         void describe(Syntax syntax) {
-            syntax.option("--every")
-                    .label("DURATION")
+            SharedOptions.interval(syntax, "--every")
                     .about("also print interim results at this interval (cannot be used with -o"
                             + " json)")
                     .takes(Duration.class, value -> every = value);
         }
 
         /**
-         * Returns the interval, or null if {@code --every} is absent. Fails if the option is
+         * Returns the interval, or null if {@code --interval} is absent. Fails if the option is
          * combined with {@code -o json}.
          */
         @Nullable
         Duration check(Globals globals) {
             if (every != null && globals.format() == OutputFormat.JSON) {
-                throw Failure.usage("--every cannot be used with -o json").withNext("-o jsonl");
+                throw Failure.usage("--interval cannot be used with -o json").withNext("-o jsonl");
             }
             return every;
         }

@@ -19,11 +19,6 @@ public record ChangePlan(@Nullable String question, List<String> lines) {
         return new ChangePlan(question, List.of("Now    " + now, "After  " + after));
     }
 
-    /** Starts the declaration of {@code --dry-run}. A verb may replace its description. */
-    public static Syntax.Option dryRunOption(Syntax syntax) {
-        return syntax.option("--dry-run").about("show the plan and change nothing");
-    }
-
     /**
      * Asks the question, makes the change, and records that something has changed. An interrupt
      * waits for the change, so that no file is left half written. A dry run does nothing.

@@ -1,10 +1,12 @@
 package io.raftctl.cli;
 
 import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.cli.config.NodeFile;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.Login;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.InvalidInputException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -189,5 +191,19 @@ public final class ConnectionOptions {
         // If a command in the shell names its own endpoints, they may belong to a different
         // cluster. Such a command must not use the shared cache.
         return Objects.equals(endpoints, memoryEndpoints) ? memory : ClusterMemory.strict();
+    }
+
+    /** Connects to the cluster of the node whose configuration {@code --config} has named. */
+    public void useNodeFile(NodeFile settings, Path path) {
+        ClusterContext cluster = settings.context();
+        if (cluster == null) {
+            throw Failure.usage(path + " has no address of a node")
+                    .withNext("set listen in that file");
+        }
+        if (contexts().isExplicit()) {
+            throw Failure.usage("--config and --context both name a cluster")
+                    .withNext("omit one of them");
+        }
+        useContext(cluster);
     }
 }

@@ -1,9 +1,15 @@
 package io.raftctl.cli;
 
+import io.raftd.text.ShellWord;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Recognizes verbs (subcommands) and options that users of etcdctl, Consul and kubectl type out of
@@ -15,18 +21,20 @@ final class ForeignCommands {
     /**
      * The left side of a row lists what a user may type. The arrow {@code =>} means that the input
      * is unambiguous, so raftctl runs the right side. The arrow {@code ?>} means that raftctl only
-     * prints the right side as advice. The first row that matches wins.
+     * prints the right side as advice. The first row that matches wins. A placeholder in braces
+     * takes an argument of the user.
      */
     private static final String TABLE = """
         get nodes                   ?> raftctl member list | for the key: raftctl kv get nodes
         get members                 ?> raftctl member list | for the key: raftctl kv get members
         get events                  ?> raftctl events | for the key: raftctl kv get events
         get pods                    ?> raftctl status | for the key: raftctl kv get pods
-        get                         => kv get
+        get, cat                    => kv get
+        delete member, delete node  ?> raftctl member remove {ID}
         put, set, kv set            => kv put
         del, kv delete, kv rm, kv remove => kv del
         scan, kv list, kv ls, kv keys => kv scan
-        delete, rm, remove          ?> raftctl kv del KEY | for a node: raftctl member remove ID
+        delete, rm, remove          ?> raftctl kv del {KEY} | for a node: raftctl member remove {ID}
         list, ls                    ?> raftctl kv scan | for the nodes: raftctl member list
         txn                         ?> raftctl kv txn --help
         lease list, lease ls, lease timetolive => leases
@@ -35,27 +43,30 @@ final class ForeignCommands {
         members list, members ls, member ls, node list, node ls => member list
         members add                 => member add
         members remove, member rm, member delete, member del => member remove
-        members, nodes, peers, catalog nodes, operator raft list-peers => member list
+        members, nodes, peers, list-members, catalog nodes, operator raft list-peers => member list
         users, user ls              => user list
         roles, role ls              => role list
         login                       ?> raftctl --user NAME status
-        join                        ?> raftctl member add ID HOST:PORT
-        leave, force-leave, operator raft remove-peer ?> raftctl member remove ID
-        drain, cordon               ?> raftctl member can-stop ID
+        join                        ?> raftctl member add {ID} {HOST:PORT}
+        leave, force-leave, operator raft remove-peer ?> raftctl member remove {ID}
+        drain, cordon               ?> raftctl member can-stop {ID}
         cluster status, cluster info, cluster-info, endpoint status, info => status
         cluster health, cluster-health, endpoint health => health
         endpoint hashkv             ?> raftctl log compare
         move-leader, transfer-leader, operator raft transfer-leader => leader transfer
-        cluster, endpoint, operator, describe ?> raftctl status
+        cluster, endpoint, operator, describe, show ?> raftctl status -o wide
+        is-active                   ?> raftctl health | on the node's host: raftd status --data DIR
+        list-locks                  => locks
         alarm                       ?> raftctl doctor
         snapshot status             => snapshot inspect
-        snapshot ls                 => snapshot list
-        backup                      ?> raftctl snapshot save FILE
+        snapshot ls, snapshots, list-snapshots => snapshot list
+        backup                      ?> raftctl snapshot save {FILE}
+        snapshot create             ?> raftctl snapshot save {FILE} | on the nodes: raftctl snapshot take
         compaction                  => kv compact
-        compact                     ?> raftctl kv compact REVISION
+        compact                     ?> raftctl kv compact {REVISION}
         defrag                      ?> raftctl snapshot take --all
         logs, monitor               ?> raftctl events | for the Raft log: raftctl log show
-        watch                       ?> raftctl kv watch PREFIX | for the nodes: raftctl dashboard
+        watch                       ?> raftctl kv watch {PREFIX} | for the nodes: raftctl dashboard
         top                         ?> raftctl dashboard
         check perf                  ?> raftctl bench put
         recovery                    ?> raftctl help recovery
@@ -77,7 +88,6 @@ final class ForeignCommands {
         kv get --print-value-only, kv get --consistency=l => kv get
         member add --peer-urls      => member add
         member update --peer-urls   => member update
-        leader transfer --id        => leader transfer
         --keys-only, kv get --keys  ?> raftctl kv scan PREFIX -o jsonl, and read the field "key"
         --consistency=s             => --stale
         --endpoint, --server, --http-addr => --endpoints
@@ -90,15 +100,29 @@ final class ForeignCommands {
         --format                    => --output
         --no-color                  => --color=never
         --command-timeout, --request-timeout => --timeout
+        elections history --follow  ?> raftctl elections watch
+        elections -f, elections --follow, elections --watch => elections watch
+        clients --follow, clients --watch ?> raftctl dashboard --view clients
+        kv get --follow, kv get --watch ?> raftctl kv watch {KEY}
+        member --follow, member --watch ?> raftctl status --follow
         -f, --watch                 => --follow
-        --follow                    => --watch
-        status -w                   ?> raftctl status --watch
-        --tail                      => --last
+        status -w                   ?> raftctl status --follow
+        -n, --tail, --lines         => --last
+        --refresh, --every          => --interval
+        --data                      => --data-dir
+        --id, log -u, log --unit, events -u, events --unit => --node
+        --no-pager                  ?> omit it; raftctl has no pager
+        log --grep                  ?> raftctl log show --prefix KEY
+        log --disk-usage            => log stats
+        events -p, events --priority ?> raftctl doctor | for some types: raftctl events --type TYPE,...
+        -r, --reverse               ?> the oldest comes first; --last N shows only the newest
         -d                          => --detach
         """;
 
     private static final List<Habit> HABITS =
             TABLE.lines().flatMap(ForeignCommands::parse).toList();
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(.*?)}");
 
     /** Some verbs (subcommand names) followed by an option. Either part may be empty. */
     private record Phrase(List<String> verbs, String option) {
@@ -134,7 +158,29 @@ final class ForeignCommands {
     /** Returns the advice for a foreign verb or option that is not translated, or an empty list. */
     static List<String> advice(TypedLine line, String option) {
         Habit habit = find(line, withTwoDashes(option));
-        return habit == null || habit.runs ? List.of() : List.of(habit.answer.split(" \\| "));
+        if (habit == null || habit.runs) {
+            return List.of();
+        }
+        List<String> words = line.words();
+        List<String> arguments =
+                words.subList(Math.max(line.path().size(), habit.typed.verbs.size()), words.size());
+        // The value of an unknown option would pass for an argument.
+        boolean certain = line.args().stream()
+                .noneMatch(word ->
+                        word.startsWith("-") && line.find(word) == null && !word.equals(option));
+        return Stream.of(habit.answer.split(" \\| "))
+                .map(text -> filled(text, certain ? arguments : List.of()))
+                .toList();
+    }
+
+    /** Puts the user's own arguments into a command, if there is one for each placeholder. */
+    private static String filled(String advice, List<String> arguments) {
+        boolean fit = PLACEHOLDER.matcher(advice).results().count() == arguments.size();
+        Iterator<String> rest = arguments.iterator();
+        return PLACEHOLDER
+                .matcher(advice)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(fit ? ShellWord.of(rest.next()) : found.group(1)));
     }
 
     /** Returns the foreign verbs with which the line starts, such as "get nodes". */
@@ -172,19 +218,41 @@ final class ForeignCommands {
             return line.withOption(option);
         }
         Habit habit = find(line, option);
-        if (habit == null || !habit.runs) {
+        Phrase ours = habit == null
+                ? new Phrase(List.of(), TypedLine.name(option))
+                : Phrase.of(habit.answer);
+        if (habit != null && !habit.runs) {
             return null;
         }
-        Phrase ours = Phrase.of(habit.answer);
-        String value = option.substring(habit.typed.option.length());
-        if (ours.verbs.isEmpty()) {
-            return line.find(ours.option) == null ? null : line.withOption(ours.option + value);
+        String value = option.substring((habit == null ? ours : habit.typed).option.length());
+        if (habit == null || ours.verbs.isEmpty()) {
+            return respelled(line, ours.option, value);
         }
         if (!line.path().equals(habit.typed.verbs)) {
             return null;
         }
         TypedLine rest = value.isEmpty() ? line.withOption() : line.withOption(value.substring(1));
         return rest.withWords(habit.typed.verbs.size(), ours.verbs);
+    }
+
+    /** Gives the unknown option our spelling, and a place in which the parser takes it. */
+    private static @Nullable TypedLine respelled(TypedLine line, String option, String value) {
+        if (line.find(option) != null) {
+            return line.withOption(option + value);
+        }
+        if (line.verb().userObject() instanceof VerbGroup group && group.usual() != null) {
+            List<String> verbs = new ArrayList<>(line.path());
+            verbs.add(group.usual());
+            TypedLine whole = line.withWords(verbs.size() - 1, verbs);
+            return whole.find(option) == null ? null : whole;
+        }
+        List<PositionalParamSpec> parameters = line.verb().positionalParameters();
+        if (option.equals("--node")
+                && parameters.size() == 1
+                && parameters.get(0).paramLabel().equals("ID")) {
+            return value.isEmpty() ? line.withOption() : line.withOption(value.substring(1));
+        }
+        return null;
     }
 
     /** Finds the row for an option, or for the line's unknown verb if {@code option} is empty. */

@@ -25,8 +25,7 @@ public final class NodeArgument {
         syntax.optionalParameter("ID")
                 .about("id or address of the node (default: " + fallback + ")" + more)
                 .takes(String.class, value -> parameter = value);
-        syntax.option("--node")
-                .label("ID")
+        SharedOptions.node(syntax)
                 .about("another way to give ID")
                 .takes(String.class, value -> option = value);
     }
@@ -34,6 +33,11 @@ public final class NodeArgument {
     /** Returns the positional parameter unchecked, or null if there is none or also a --node. */
     public @Nullable String typed() {
         return option == null ? parameter : null;
+    }
+
+    /** Drops the positional parameter, which has turned out to be something else. */
+    public void forget() {
+        parameter = null;
     }
 
     /** Returns the node's id or address, or null if the user named no node. */

@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
@@ -52,8 +53,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 "The first line says whether all is well and how many more voters can fail."
                         + " Nine views show the nodes, elections, network, log, events, speed,"
                         + " locks, keys and clients.",
-                "Press ? to list the keyboard shortcuts, and q to quit. Four keys change"
-                        + " the cluster: T transfers leadership, S takes a snapshot, A adds"
+                "Press ? to list the keyboard shortcuts, and q to quit. Five keys change"
+                        + " the cluster: T transfers leadership, S takes a snapshot, I installs one, A adds"
                         + " a member, and R removes one. Before each change, the dashboard"
                         + " shows the expected effect and asks for confirmation.",
                 "A node counts as unreachable if it does not answer within --timeout (default 2s).",
@@ -64,8 +65,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         syntax.option("--readonly")
                 .about("disable the keys that change the cluster")
                 .flag(on -> readonly = on);
-        syntax.option("--refresh")
-                .label("DURATION")
+        SharedOptions.interval(syntax, "--refresh")
                 .about("time between polls, 100ms to 1m (default 1s)")
                 .takes(Duration.class, value -> refresh = value);
         syntax.option("--ascii").about("draw only ASCII characters").flag(on -> ascii = on);
@@ -89,7 +89,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 .takes(Path.class, value -> replay = value);
         syntax.examples(
                 "raftctl dashboard",
-                "raftctl -e 10.0.0.1:7001 dashboard --readonly --refresh 500ms",
+                "raftctl -e 10.0.0.1:7001 dashboard --readonly --interval 500ms",
                 "raftctl dashboard --once --view elections",
                 "raftctl dashboard --record incident.jsonl",
                 "raftctl dashboard --replay incident.jsonl");
@@ -118,9 +118,9 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
 
     private void checkOptions() {
         if (refresh.compareTo(MIN_REFRESH) < 0 || refresh.compareTo(MAX_REFRESH) > 0) {
-            throw Failure.usage("--refresh " + Text.exactly(refresh.toMillis())
+            throw Failure.usage("--interval " + Text.exactly(refresh.toMillis())
                             + " is not between 100ms and 1m")
-                    .withNext("--refresh 1s");
+                    .withNext("--interval 1s");
         }
         if (replay != null && (record != null || globals().connection().hasEndpoints())) {
             String other = record != null ? "--record" : "--endpoints";

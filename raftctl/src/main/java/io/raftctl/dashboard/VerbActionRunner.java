@@ -195,6 +195,9 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         } else if (action instanceof Action.TakeSnapshot take) {
             words.addAll(List.of("snapshot", "take"));
             words.addAll(take.node() == null ? List.of("--all") : List.of("--node", take.node()));
+        } else if (action instanceof Action.InstallSnapshot install) {
+            words.addAll(List.of("snapshot", "install", "--force"));
+            names.add(install.node());
         } else if (action instanceof Action.Add add) {
             words.addAll(List.of("member", "add"));
             names.addAll(List.of(add.id(), add.address()));
@@ -206,7 +209,10 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             names.add(remove.id());
         }
         words.addAll(List.of("-o", "table", "--color", "never"));
-        words.add(planned ? "--dry-run" : "--yes");
+        // An install asks only if it doubts the leader's data, and the dialog must not answer that.
+        if (planned || !(action instanceof Action.InstallSnapshot)) {
+            words.add(planned ? "--dry-run" : "--yes");
+        }
         if (!names.isEmpty()) {
             words.add("--");
             words.addAll(names);

@@ -131,4 +131,11 @@ public record JoinerView(String id, String diskId, String address, long stateLim
                 "restart " + id + " with a larger -Xmx in RAFTD_JAVA_OPTS, or a larger --max-state",
                 id);
     }
+
+    /** Returns the waiting nodes that have neither the id nor the address of a member. */
+    public static List<JoinerView> newcomers(ClusterView view) {
+        return all(view).stream()
+                .filter(joiner -> view.members().stream().noneMatch(joiner::collidesWith))
+                .toList();
+    }
 }

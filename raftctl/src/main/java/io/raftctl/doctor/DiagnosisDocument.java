@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.cluster.LastBackup;
 import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
@@ -31,6 +32,7 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
         ClusterSummary summary = ClusterSummary.of(diagnosis.view());
         page.line(summary.tone(), summary.word(), summary.afterWord());
         ClusterSummary.relays(diagnosis.view()).forEach(page::line);
+        LastBackup.of(diagnosis.view()).ifPresent(backup -> page.line(backup.toString()));
         if (diagnosis.findings().isEmpty()) {
             page.line("No problems found");
         }

@@ -2,10 +2,10 @@ package io.raftctl.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ParserSettings;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
@@ -32,7 +32,7 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 .label("PREFIX")
                 .about("copy and delete only the keys with this prefix")
                 .takes(String.class, text -> prefix = text);
-        ChangePlan.dryRunOption(syntax).about("only compare both sides").flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl export etcd --endpoints 127.0.0.1:2379 --dry-run",
                 "raftctl export etcd --endpoints etcd1:2379 --cacert ca.pem --from node1:7001");

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import io.raftctl.backup.RestoreSteps;
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ParserSettings;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.etcd.ImportTarget.Readiness;
@@ -60,7 +60,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         syntax.option("--merge")
                 .about("always merge, and keep all that only raftd has")
                 .flag(on -> merge = on);
-        ChangePlan.dryRunOption(syntax).about("only compare both sides").flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run",
                 "raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001",

@@ -1,5 +1,6 @@
 package io.raftctl.events;
 
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.ElectionHistory;
@@ -27,6 +28,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
     private final JournalSourceOptions source = new JournalSourceOptions();
 
     private final TimeRangeOptions timeRange = new TimeRangeOptions();
+    private int last = Integer.MAX_VALUE;
 
     @Override
     public void describe(Syntax syntax) {
@@ -44,6 +46,9 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                         + " does not answer.");
         source.describe(syntax);
         timeRange.describe(syntax);
+        SharedOptions.last(syntax)
+                .about("show only the newest N changes")
+                .takes(Integer.class, SharedOptions::count, value -> last = value);
         syntax.examples(
                 "raftctl elections history",
                 "raftctl elections history --since 1h -o jsonl",
@@ -58,12 +63,14 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
         try (Journals journals = source.open(globals())) {
             List<NodeEvent> events = source.first(globals(), journals.next()).found();
             ElectionHistory history = ElectionHistory.read(events);
-            List<LeaderChange> changes = history.changes().stream()
+            List<LeaderChange> all = history.changes().stream()
                     .filter(change -> span.has(change.timeMs()) && (change.hasLeader() || !json))
                     .toList();
+            List<LeaderChange> changes = all.subList(Math.max(0, all.size() - last), all.size());
+            long fromMs = changes.size() < all.size() ? changes.get(0).timeMs() : span.from();
             List<Outage> outages = history.outages().stream()
                     .filter(outage -> outage.timeMs() <= span.to()
-                            && (outage.end() == null || outage.end().timeMs() >= span.from()))
+                            && (outage.end() == null || outage.end().timeMs() >= fromMs))
                     .toList();
             Output output = globals().output();
             if (globals().format() == OutputFormat.JSON) {

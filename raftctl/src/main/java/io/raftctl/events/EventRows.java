@@ -16,30 +16,25 @@ public final class EventRows {
     private static final Set<String> RESERVED_KEYS =
             Set.of("schema", "time", "node", "seq", "type", "term");
 
-    private static final int WIDTH = 80;
     private static final int GAP = 2;
     private static final int MIN_DETAIL_WIDTH = 30;
 
-    /**
-     * The width of the DETAIL column when events are printed as they arrive. It is the space that
-     * remains in a line with a short node id and the longest event type.
-     */
-    private static final int STREAM_DETAIL_WIDTH = 39;
+    /** The width of the other columns in a stream: a short node id and the longest event type. */
+    private static final int STREAM_WIDTH = 41;
 
     private EventRows() {}
 
     /**
      * Returns the output layout for events. The layout truncates long details so that the table
-     * fits 80 columns.
+     * fits this many columns.
      *
      * @param rows all rows of the table, or an empty list if they are not known in advance
      */
-    static Listing.Shape<NodeEvent> shape(List<NodeEvent> rows) {
+    static Listing.Shape<NodeEvent> shape(List<NodeEvent> rows, int columns) {
         int used = width(rows, EventRows::clock)
                 + width(rows, NodeEvent::node)
                 + width(rows, NodeEvent::type);
-        int detail =
-                rows.isEmpty() ? STREAM_DETAIL_WIDTH : Math.max(MIN_DETAIL_WIDTH, WIDTH - used);
+        int detail = Math.max(MIN_DETAIL_WIDTH, columns - (rows.isEmpty() ? STREAM_WIDTH : used));
         return new Listing.Shape<>(
                 "events",
                 List.of(

@@ -26,7 +26,8 @@ final class EventStream {
         this.globals = globals;
         this.source = source;
         this.shown = shown;
-        this.listing = globals.output().listing(EventRows.shape(List.of()));
+        this.listing = globals.output()
+                .listing(EventRows.shape(List.of(), globals.console().columns()));
     }
 
     void show(List<NodeEvent> ordered) {

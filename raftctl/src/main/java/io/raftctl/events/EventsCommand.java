@@ -1,19 +1,27 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Listing;
+import io.raftctl.output.OutputFormat;
 import io.raftd.names.EventType;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl events}: merges the nodes' event journals and prints them as one timeline. */
 public final class EventsCommand extends Verb implements Callable<Integer> {
@@ -25,6 +33,8 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
 
     private List<String> types = List.of();
 
+    private final NodeArgument node = new NodeArgument();
+    private int last = Integer.MAX_VALUE;
     private boolean follow;
 
     @Override
@@ -37,14 +47,18 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
                 "-o wide adds the term and shows long details in full.",
                 "Reads the events of all nodes that answer, and warns about each node that"
                         + " does not answer.");
+        node.describe(syntax, "all");
         source.describe(syntax);
+        SharedOptions.last(syntax)
+                .about("show only the newest N events")
+                .takes(Integer.class, SharedOptions::count, value -> last = value);
         timeRange.describe(syntax);
         syntax.option("--type")
                 .label("TYPE,...")
                 .about("show only events of these types, such as leader_elected")
                 .split(",")
                 .takesAll(String.class, values -> types = values);
-        syntax.option("--follow")
+        SharedOptions.follow(syntax)
                 .about("keep printing new events until you press Ctrl-C")
                 .flag(on -> follow = on);
         syntax.examples(
@@ -63,26 +77,52 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         TimeRangeOptions.Span span = timeRange.span(globals(), System.currentTimeMillis());
-        Predicate<NodeEvent> shown = event ->
-                span.has(event.timeMs()) && (types.isEmpty() || types.contains(event.type()));
         try (Journals journals = source.open(globals())) {
+            List<NodeEvent> found = source.first(globals(), journals.next()).found();
+            String id = nodeAmong(found);
+            Predicate<NodeEvent> shown = event -> span.has(event.timeMs())
+                    && (id == null || id.equals(event.node()))
+                    && (types.isEmpty() || types.contains(event.type()));
+            List<NodeEvent> all =
+                    EventOrder.ordered(found).stream().filter(shown).toList();
+            List<NodeEvent> rows = all.subList(Math.max(0, all.size() - last), all.size());
             if (follow) {
                 EventStream stream = new EventStream(globals(), "--follow", source, shown);
-                stream.show(EventOrder.ordered(
-                        source.first(globals(), journals.next()).found()));
+                stream.show(rows);
                 stream.follow(journals);
             }
-            List<NodeEvent> found = source.first(globals(), journals.next()).found();
-            List<NodeEvent> rows =
-                    EventOrder.ordered(found).stream().filter(shown).toList();
-            Listing<NodeEvent> listing = globals().output().listing(EventRows.shape(rows));
+            Listing<NodeEvent> listing = globals()
+                    .output()
+                    .listing(EventRows.shape(rows, globals().console().columns()));
             listing.add(rows);
             listing.end();
             return 0;
         }
     }
 
+    /** Returns the id of the node that the user has named, or null. */
+    private @Nullable String nodeAmong(List<NodeEvent> events) {
+        String name = node.name();
+        if (name != null && name.contains(":") && !source.isStored()) {
+            try (ClusterProbe probe =
+                    new ClusterProbe(globals(), globals().timeout(Globals.REQUEST_TIMEOUT))) {
+                return Objects.requireNonNull(probe.ask(name).status()).getNode();
+            }
+        }
+        List<String> ids =
+                events.stream().map(NodeEvent::node).distinct().sorted().toList();
+        if (name == null || ids.contains(name)) {
+            return name;
+        }
+        throw new Failure(ErrorCode.NOT_FOUND, "no events of a node '" + name + "' were read")
+                .withNext(
+                        "give the id " + Phrases.or(ids), "for a stopped node, use --data-dir DIR");
+    }
+
     private void checkOptions() {
+        if (follow && globals().format() == OutputFormat.JSON) {
+            throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
+        }
         types = types.stream().map(EventsCommand::type).toList();
         if (follow && (timeRange.hasEnd() || source.isStored())) {
             throw Failure.usage("--follow cannot be used with "

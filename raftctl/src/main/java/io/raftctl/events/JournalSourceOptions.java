@@ -3,6 +3,7 @@ package io.raftctl.events;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.protocol.ErrorCode;
@@ -30,8 +31,7 @@ final class JournalSourceOptions {
     private final Set<String> warned = new HashSet<>();
 
     void describe(Syntax syntax) {
-        syntax.option("--data-dir")
-                .label("DIR")
+        SharedOptions.dataDirectory(syntax)
                 .about("read the events from the data directory of a running or stopped node;"
                         + " can be repeated")
                 .takesAll(Path.class, values -> directories = values);

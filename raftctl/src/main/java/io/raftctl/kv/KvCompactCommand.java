@@ -3,6 +3,7 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Json;
@@ -34,7 +35,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
         syntax.parameter("REVISION")
                 .about("the oldest revision to keep")
                 .takes(Long.class, value -> revision = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         fence.describe(syntax);
         syntax.examples("raftctl kv compact 1200");
     }

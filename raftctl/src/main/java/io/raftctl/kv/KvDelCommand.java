@@ -2,8 +2,8 @@ package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
 
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
@@ -42,7 +42,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                 .about("with --prefix: allow an empty prefix, or a prefix that matches the keys"
                         + " of locks in use")
                 .flag(on -> force = on);
-        ChangePlan.dryRunOption(syntax)
+        SharedOptions.dryRun(syntax)
                 .about("with --prefix: show the plan and change nothing")
                 .flag(on -> dryRun = on);
         fence.describe(syntax);

@@ -5,6 +5,7 @@ import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.WideTxn;
@@ -54,7 +55,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         syntax.optionalParameter("FILE")
                 .about("the file (default -, which is standard input)")
                 .takes(Path.class, value -> path = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         fence.describe(syntax);
         syntax.examples(
                 "raftctl kv import config.jsonl",

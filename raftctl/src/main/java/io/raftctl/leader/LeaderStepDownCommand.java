@@ -1,6 +1,6 @@
 package io.raftctl.leader;
 
-import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 
@@ -16,7 +16,7 @@ final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
                 "Hand leadership to the best follower",
                 "That is the up-to-date follower with the highest --leader-priority, or else the"
                         + " one with the most entries. Prints the id of the new leader.");
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples("raftctl leader step-down", "raftctl leader step-down --dry-run");
     }
 

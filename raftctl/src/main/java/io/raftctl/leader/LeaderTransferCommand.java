@@ -1,6 +1,6 @@
 package io.raftctl.leader;
 
-import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.member.MemberArguments;
@@ -25,7 +25,7 @@ final class LeaderTransferCommand extends Verb implements Callable<Integer> {
                 .about("id or address of the voter (default: the up-to-date follower with"
                         + " the highest priority)")
                 .takes(String.class, value -> target = MemberArguments.normalize(value));
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples("raftctl leader transfer n2", "raftctl leader transfer --dry-run");
     }
 

@@ -1,10 +1,10 @@
 package io.raftctl.lease;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.AsyncClient;
@@ -46,7 +46,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
                 .label("PREFIX")
                 .about("only leases with this owner")
                 .takes(String.class, value -> owner = value);
-        ChangePlan.dryRunOption(syntax)
+        SharedOptions.dryRun(syntax)
                 .about("count the leases, and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples(

@@ -3,6 +3,7 @@ package io.raftctl.lock;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Json;
@@ -54,7 +55,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                 .about("give the lock to the next waiter at once; use this option if the holder"
                         + " is dead")
                 .flag(on -> force = on);
-        ChangePlan.dryRunOption(syntax)
+        SharedOptions.dryRun(syntax)
                 .about("show what would happen, and change nothing")
                 .flag(on -> dryRun = on);
         syntax.examples("raftctl locks break deploy", "raftctl locks break deploy --force --yes");

@@ -2,6 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -44,8 +45,7 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
         syntax.parameters("ID", 0)
                 .about("ids or addresses of the nodes (default: all members that answer)")
                 .takesAll(String.class, values -> names = values);
-        syntax.option("--data-dir")
-                .label("DIR")
+        SharedOptions.dataDirectory(syntax)
                 .about("data directory of a stopped node; can be repeated")
                 .takesAll(Path.class, values -> directories = values);
         syntax.examples(

@@ -3,6 +3,7 @@ package io.raftctl.log;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -44,12 +45,10 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 "Exit code 6: nothing is damaged, or the other voters are too few for a quorum.",
                 "Exit code 9: the damage is not limited to the log; see 'raftctl member"
                         + " replace'.");
-        syntax.option("--data-dir")
-                .label("DIR")
-                .about("data directory of a stopped node")
+        SharedOptions.dataDirectory(syntax)
                 .required()
                 .takes(Path.class, value -> directory = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl log rebuild --data-dir /var/lib/raftd --dry-run",
                 "raftctl log rebuild --data-dir /var/lib/raftd --yes");

@@ -1,6 +1,7 @@
 package io.raftctl.log;
 
 import io.raftctl.cli.ChangePlan;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
@@ -28,12 +29,10 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
                         + " acknowledged that write, so removing it loses no data.",
                 "raftd also cuts off a torn write by itself when it starts.",
                 "Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.");
-        syntax.option("--data-dir")
-                .label("DIR")
-                .about("data directory of a stopped node")
+        SharedOptions.dataDirectory(syntax)
                 .required()
                 .takes(Path.class, value -> directory = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl log repair --data-dir /var/lib/raftd --dry-run",
                 "raftctl log repair --data-dir /var/lib/raftd --yes");

@@ -9,6 +9,7 @@ import io.raftctl.output.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,24 @@ import org.jspecify.annotations.Nullable;
  * An entry as {@code log show} lists it.
  *
  * @param committed whether it is known to be committed, or null for a stopped node
+ * @param count how many entries it stands for; more than one only for a run of lease upkeep
  */
-record LogRow(LogEntry entry, @Nullable Boolean committed) {
+record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
+    LogRow(LogEntry entry, @Nullable Boolean committed) {
+        this(entry, committed, 1);
+    }
+
+    boolean continuesWith(LogRow next) {
+        return next.entry.index() == entry.index() + count
+                && next.entry.term() == entry.term()
+                && Objects.equals(next.committed, committed)
+                && LogEntry.isLeaseUpkeep(next.entry.description());
+    }
+
+    LogRow extended() {
+        return new LogRow(entry, committed, count + 1);
+    }
+
     /**
      * Returns the layout of the list.
      *
@@ -68,7 +85,9 @@ record LogRow(LogEntry entry, @Nullable Boolean committed) {
     }
 
     private String description() {
-        return printable(entry.description());
+        return count == 1
+                ? printable(entry.description())
+                : LogEntry.describeUpkeep(count) + ", to " + (entry.index() + count - 1);
     }
 
     private String withAddresses() {

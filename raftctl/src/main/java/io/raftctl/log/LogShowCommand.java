@@ -2,11 +2,13 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedTime;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
+import io.raftctl.cluster.FeatureLevelStatus;
 import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.LogTimes;
@@ -36,6 +38,10 @@ import org.jspecify.annotations.Nullable;
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
 final class LogShowCommand extends Verb implements Callable<Integer> {
     private static final int BATCH = 500;
+
+    /** How far back {@code --last} looks for rows, when runs of renewals are folded. */
+    private static final long MAX_LOOK_BACK = 100_000;
+
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private final LogSourceOptions source = new LogSourceOptions();
 
@@ -48,10 +54,18 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private List<String> by = List.of();
     private boolean values;
     private boolean follow;
+    private boolean isTail;
     private boolean saidHowToRecordCallers;
 
     /** Supplies the entries before a running node's log, if the options ask for them. */
     private @Nullable ClusterLog older;
+
+    /** Returns the verb as {@code log tail}, which shows ten entries by default. */
+    static LogShowCommand tail() {
+        LogShowCommand tail = new LogShowCommand();
+        tail.isTail = true;
+        return tail;
+    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -59,7 +73,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 "List the entries of a log",
                 "The oldest entry comes first. The column WHAT says what each entry changes, and"
                         + " LEADER who led its term. On a terminal, long writes are cut to fit."
-                        + " -o wide cuts nothing, and adds the type, size and time of each entry.",
+                        + " Runs of lease renewals take one line."
+                        + " -o wide cuts and folds nothing, and adds the type, size and time of each entry.",
                 "The column BY names the caller: its user, the name in its certificate, or the"
                         + " address from which it connected. That needs feature level 4.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
@@ -77,10 +92,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 .label("INDEX")
                 .about("the last index to show")
                 .takes(Long.class, value -> to = value);
-        syntax.option("--last")
-                .label("N")
+        SharedOptions.last(syntax)
                 .about("show only the newest N entries")
-                .takes(Integer.class, value -> last = value);
+                .takes(Integer.class, SharedOptions::count, value -> last = value);
         syntax.option("--since")
                 .label("TIME")
                 .about("start at this time (UTC), such as 10:41, or 15m for 15 minutes ago")
@@ -97,7 +111,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         syntax.option("--values")
                 .about("show every operation of an entry, with its value")
                 .flag(on -> values = on);
-        syntax.option("--follow")
+        SharedOptions.follow(syntax)
                 .about("keep printing entries as they are committed")
                 .flag(on -> follow = on);
         syntax.examples(
@@ -114,6 +128,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         if (key != null) {
             prefix = key.getBytes(StandardCharsets.UTF_8);
         }
+        completeRange();
         checkOptions();
         Path directory = source.directory();
         if (directory != null) {
@@ -125,6 +140,45 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
+    /** A bare number is an index, or for {@code log tail} the number of entries. */
+    private void completeRange() {
+        if (from != null || to != null || last != null) {
+            return;
+        }
+        Long number = source.takeNumber(globals());
+        if (isTail) {
+            last = number == null ? 10 : SharedOptions.count(number.toString());
+        } else if (number != null) {
+            from = number;
+            to = follow ? null : number;
+        }
+    }
+
+    private boolean folds() {
+        return globals().format() == OutputFormat.TABLE && globals().console().isTerminal("STDOUT");
+    }
+
+    /** Returns an index from which the log has this many rows when it is folded, if it has. */
+    private long firstOfRows(
+            int count, RemoteLog log, long oldest, long end, LogStatsResult stats) {
+        for (long span = count; ; span *= 10) {
+            long first = Math.max(oldest, end - span + 1);
+            Rows trial = new Rows(count);
+            trial.next = first;
+            print(log, trial, end, stats);
+            trial.endRun();
+            // The oldest row may be only the end of a run.
+            if (first == oldest
+                    || span >= MAX_LOOK_BACK
+                    || trial.dropped
+                    || trial.waiting.size() == count
+                            && !LogEntry.isLeaseUpkeep(
+                                    trial.waiting.element().entry().description())) {
+                return first;
+            }
+        }
+    }
+
     private void checkOptions() {
         if (begin() < 1 || end() < 1) {
             throw Failure.usage("no index " + Math.min(begin(), end()) + ": the first index is 1")
@@ -133,9 +187,6 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         if (end() < begin()) {
             throw Failure.usage("--from " + begin() + " is after --to " + end())
                     .withNext("--from " + end() + " --to " + begin());
-        }
-        if (last != null && last < 1) {
-            throw Failure.usage("--last must be at least 1, not " + last).withNext("--last 10");
         }
         if (last != null && (from != null || to != null)) {
             throw Failure.usage("--last cannot be used with --from or --to")
@@ -186,18 +237,21 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
         long first = Math.max(
                 oldest, last == null || isFiltered() ? begin() : stats.getLastIndex() - last + 1);
+        if (last != null && !isFiltered() && folds()) {
+            first = firstOfRows(last, log, oldest, end, stats);
+        }
         if (since != null) {
             LogTimes times = times(log, first, stats);
             first = firstSince(since, source.nowMs(globals(), log), times, first);
         }
-        Rows rows = new Rows(isFiltered() ? last : null);
+        Rows rows = new Rows(isFiltered() || folds() ? last : null);
         Status status = log.status();
         if (!status.getLeader().isEmpty()) {
             rows.decoder.led(status.getTerm(), status.getLeader());
         }
         rows.next = first;
         print(log, rows, end, stats);
-        rows.flush();
+        rows.catchUp();
         sayHowToRecordCallers(rows, status);
         LogFailover failover = new LogFailover(globals(), log);
         while (follow) {
@@ -221,7 +275,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 && !saidHowToRecordCallers
                 && !globals().format().isJson()
                 && status.getFeatureLevel() < LogEntry.Write.CALLER_LEVEL
-                && status.getMaxFeatureLevel() >= LogEntry.Write.CALLER_LEVEL) {
+                && status.getMaxFeatureLevel() >= LogEntry.Write.CALLER_LEVEL
+                && new FeatureLevelStatus(status).awaitsOperator()) {
             saidHowToRecordCallers = true;
             globals()
                     .say("Callers are not recorded yet; to record them: "
@@ -336,7 +391,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 : Long.MAX_VALUE;
         StoppedNode.Contents contents =
                 StoppedNode.read(directory, globals().delayedProgress(), rows.decoder, show);
-        rows.flush();
+        rows.catchUp();
         rows.listing.end();
         if (start.index == begin()) {
             sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
@@ -391,6 +446,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         private final LogDecoder decoder = new LogDecoder(prefix);
         private @Nullable Integer onlyNewest;
         private boolean lacksCaller;
+        private boolean dropped;
+        private final boolean folds = folds();
+
+        /** The renewals and expiry checks since the last other entry, or null. */
+        private @Nullable LogRow run;
 
         /** The index at which the listing of a running node goes on, also after a failed read. */
         private long next;
@@ -411,10 +471,37 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             if (!row.entry().isByAnyOf(by)) {
                 return;
             }
+            if (run != null && run.continuesWith(row)) {
+                run = run.extended();
+                return;
+            }
+            endRun();
+            if (folds && LogEntry.isLeaseUpkeep(row.entry().description())) {
+                run = row;
+            } else {
+                hold(row);
+            }
+        }
+
+        private void endRun() {
+            if (run != null) {
+                hold(run);
+                run = null;
+            }
+        }
+
+        private void hold(LogRow row) {
             waiting.add(row);
             if (onlyNewest != null && waiting.size() > onlyNewest) {
                 waiting.remove();
+                dropped = true;
             }
+        }
+
+        /** Ends the rows that exist now. While more are followed, a run waits for its end. */
+        void catchUp() {
+            endRun();
+            flush();
         }
 
         void endPage() {

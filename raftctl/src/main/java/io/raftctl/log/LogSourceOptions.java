@@ -2,6 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
@@ -21,10 +22,26 @@ final class LogSourceOptions {
 
     void describe(Syntax syntax) {
         node.describe(syntax, "the leader");
-        syntax.option("--data-dir")
-                .label("DIR")
-                .about("data directory of a stopped node")
-                .takes(Path.class, value -> directory = value);
+        SharedOptions.dataDirectory(syntax).takes(Path.class, value -> directory = value);
+    }
+
+    /** Takes the argument if it is a number, and no member has it as its id. */
+    @Nullable
+    Long takeNumber(Globals globals) {
+        String typed = node.typed();
+        if (typed == null || !typed.matches("\\d{1,18}")) {
+            return null;
+        }
+        if (directory == null) {
+            try (ClusterProbe probe =
+                    new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT))) {
+                if (view(globals, probe).member(typed) != null) {
+                    return null;
+                }
+            }
+        }
+        node.forget();
+        return Long.valueOf(typed);
     }
 
     /** Returns the stopped node's directory, or null if a running node is selected. */

@@ -1,7 +1,7 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftd.text.Step;
 
@@ -20,7 +20,7 @@ public final class ChangeOptions {
                 .about("act only if the cluster's configuration was last changed at log index"
                         + " N. 'member list -o json' shows that index as configIndex")
                 .takes(Long.class, value -> ifConfig = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.option("--force")
                 .about("act even if that loses the quorum, or a new voter weakens it")
                 .flag(on -> force = on);

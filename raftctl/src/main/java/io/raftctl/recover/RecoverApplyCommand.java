@@ -1,7 +1,7 @@
 package io.raftctl.recover;
 
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
@@ -41,12 +41,11 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
         syntax.parameter("PLAN")
                 .about("file from 'recover plan', or - for stdin")
                 .takes(Path.class, value -> file = value);
-        syntax.option("--data-dir")
-                .label("DIR")
+        SharedOptions.dataDirectory(syntax)
                 .about("the data directory of a survivor")
                 .required()
                 .takes(Path.class, value -> directory = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl recover apply rescue.plan --data-dir /var/lib/raftd --dry-run",
                 "raftctl recover apply rescue.plan --data-dir /var/lib/raftd",

@@ -1,6 +1,7 @@
 package io.raftctl.recover;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
@@ -26,9 +27,7 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
                 "Exit code 6: the node is running.",
                 "Exit code 7: DIR is not the data directory of a member.",
                 "Exit code 9: DIR is damaged; if a survey was printed anyway, you can use it.");
-        syntax.option("--data-dir")
-                .label("DIR")
-                .about("data directory of a stopped node")
+        SharedOptions.dataDirectory(syntax)
                 .required()
                 .takes(Path.class, value -> directory = value);
         syntax.examples(

@@ -1,9 +1,9 @@
 package io.raftctl.restart;
 
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedPasswords;
 import io.raftctl.cli.Verb;
@@ -83,7 +83,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 .label("DURATION")
                 .about("wait this long between nodes, and stop if a restarted node crashes")
                 .takes(Duration.class, value -> pause = value);
-        ChangePlan.dryRunOption(syntax)
+        SharedOptions.dryRun(syntax)
                 .about("show the order and the commands, and change nothing")
                 .flag(on -> dryRun = on);
         syntax.option("--force")

@@ -42,8 +42,9 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
         syntax.hidden();
         syntax.about("Print node ids for the completion scripts");
         syntax.optionalParameter("KIND")
-                .about("which ids to print: 'members', 'voters' or 'learners' asks the"
-                        + " cluster, and 'nodes' lists the playground's nodes")
+                .about(
+                        "which ids to print: 'members', 'voters' or 'learners' asks the"
+                                + " cluster, and 'nodes' lists the playground's nodes, and 'contexts' the contexts")
                 .takes(String.class, value -> kind = value);
         syntax.option("--within")
                 .label("DURATION")
@@ -81,6 +82,10 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
             case "learners" -> members(NodeView::isLearner);
             case "nodes" ->
                 directory.open().nodes().stream().map(CompleteCommand::line).toList();
+            case "contexts" ->
+                globals().connection().contexts().names().stream()
+                        .filter(name -> name.matches("[\\w.-]+"))
+                        .toList();
             default -> List.of();
         };
     }

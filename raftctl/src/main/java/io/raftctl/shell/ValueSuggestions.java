@@ -65,6 +65,7 @@ final class ValueSuggestions {
                         .map(name -> new Suggestion(name, "", true))
                         .toList();
             case "CMD" -> files(word, false);
+            case "DIR" -> files(word, true);
             case "COND" -> conditions(word);
             default -> List.of();
         };

@@ -74,6 +74,10 @@ final class BackupDirectory {
                                     + FileProblem.reason(directory, e))
                     .withNext("name a directory that you can write to");
         }
+        return fileAt(now);
+    }
+
+    Path fileAt(Instant now) {
         return directory.resolve("raftd-" + TIME.format(now) + suffix);
     }
 
@@ -85,14 +89,8 @@ final class BackupDirectory {
     List<Path> prune(Path saved, long keep, ByteMeters meters, Consumer<String> warn) {
         List<Path> deleted = new ArrayList<>();
         try {
-            long good = 1;
-            for (Path file : newestFirst("")) {
-                if (file.compareTo(saved) >= 0) {
-                    continue;
-                }
-                if (good < keep) {
-                    good += isGood(file, meters, warn) ? 1 : 0;
-                } else if (Files.deleteIfExists(file)) {
+            for (Path file : beyond(saved, keep, meters, warn)) {
+                if (Files.deleteIfExists(file)) {
                     deleted.add(file);
                 }
             }
@@ -104,6 +102,35 @@ final class BackupDirectory {
                     .withNext("check the permissions of " + directory);
         }
         return deleted;
+    }
+
+    /** Returns the files that {@link #prune} would delete. */
+    List<Path> surplus(Path next, long keep, ByteMeters meters, Consumer<String> warn) {
+        try {
+            return Files.exists(directory) ? beyond(next, keep, meters, warn) : List.of();
+        } catch (IOException e) {
+            throw new Failure(
+                            ErrorCode.FAILED,
+                            "cannot list " + directory + ": " + FileProblem.reason(directory, e))
+                    .withNext("check its permissions");
+        }
+    }
+
+    private List<Path> beyond(Path saved, long keep, ByteMeters meters, Consumer<String> warn)
+            throws IOException {
+        List<Path> surplus = new ArrayList<>();
+        long good = 1;
+        for (Path file : newestFirst("")) {
+            if (file.compareTo(saved) >= 0) {
+                continue;
+            }
+            if (good < keep) {
+                good += isGood(file, meters, warn) ? 1 : 0;
+            } else {
+                surplus.add(file);
+            }
+        }
+        return surplus;
     }
 
     private static boolean isGood(Path file, ByteMeters meters, Consumer<String> warn) {

@@ -66,14 +66,27 @@ final class CheckedLeader {
             Failure old = SnapshotInstall.oldLeader();
             throw checked.size() == 1 ? old.unchanged() : old;
         }
-        collectDigests(view);
-        String doubt = doubt(view);
-        if (doubt != null) {
-            globals.confirmation()
-                    .ask("The data of the leader " + name + doubt
-                            + ", so it may be the wrong one. Copy it to " + member + "?");
+        String warning = warning(view);
+        if (warning != null) {
+            globals.confirmation().ask(warning + " Copy it to " + member + "?");
         }
         return true;
+    }
+
+    /** Waits for a leader, and returns why its data may be the wrong one, or null. */
+    @Nullable
+    String findWithoutAsking() {
+        ClusterView view = awaitLeader();
+        name = requireNonNull(view.leaderNode()).name();
+        return name.equals(member) ? null : warning(view);
+    }
+
+    private @Nullable String warning(ClusterView view) {
+        collectDigests(view);
+        String doubt = doubt(view);
+        return doubt == null
+                ? null
+                : "The data of the leader " + name + doubt + ", so it may be the wrong one.";
     }
 
     private ClusterView awaitLeader() {

@@ -16,6 +16,7 @@ import io.raftctl.output.TextPage;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,7 @@ final class OfflineRestore {
      *
      * @param directory the data directory, which must be absent or empty
      * @param listen the address at which other nodes will reach the voter
+     * @param config the voter's configuration file, or null
      * @param bump the amount to add to the file's revision to get the cluster's starting revision
      */
     record Arguments(
@@ -43,6 +45,7 @@ final class OfflineRestore {
             Path directory,
             String id,
             String listen,
+            @Nullable Path config,
             long bump,
             boolean dryRun) {}
 
@@ -113,7 +116,8 @@ final class OfflineRestore {
             page.line(bumpAdvice(args));
             StartAdvice advice = new StartAdvice(address);
             page.next(advice.withReminder(List.of(
-                    advice.start(args.id, args.directory),
+                    advice.start(args.id, args.directory)
+                            + (args.config == null ? "" : " --config " + ShellWord.of(args.config)),
                     "then for each other node, with a new, empty DIR:",
                     advice.join("ID", "HOST:PORT", "DIR"),
                     advice.add("ID", "HOST:PORT"))));

@@ -19,7 +19,8 @@ final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
                         + " write identical files.",
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.");
-        file.describe(syntax);
+        file.describe(
+                syntax, "snapshot file, DIR/ for the newest intact backup there, or - for stdin");
         syntax.examples(
                 "raftctl snapshot inspect backup.snap",
                 "raftctl snapshot inspect backup.snap -o json");
@@ -27,6 +28,7 @@ final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        file.resolveDirectory(globals());
         globals().output().print(SnapshotDocument.read(file.input(globals())));
         return 0;
     }

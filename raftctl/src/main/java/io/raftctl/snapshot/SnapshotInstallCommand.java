@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -18,6 +19,8 @@ import io.raftd.text.Step;
 
 import java.io.File;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -27,6 +30,7 @@ import java.util.concurrent.Callable;
 final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
     private String name = "";
     private boolean force;
+    private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
 
@@ -47,6 +51,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         syntax.option("--force")
                 .about("install a snapshot even if the node needs none")
                 .flag(on -> force = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot install n3 --force", "raftctl snapshot install n3 -o json");
@@ -70,6 +75,10 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                         .withNext(Step.run("member", "list"));
             }
             CheckedLeader leader = new CheckedLeader(globals(), probe, member.name());
+            if (dryRun) {
+                printPlan(leader, member);
+                return 0;
+            }
             if (force) {
                 leader.find();
             }
@@ -87,6 +96,39 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private void printPlan(CheckedLeader leader, NodeView member) {
+        String node = member.name();
+        String doubt = leader.findWithoutAsking();
+        if (leader.name().equals(node)) {
+            throw new Failure(ErrorCode.REFUSED, node + " leads, so no node can send it a snapshot")
+                    .withNext(Step.run("leader", "transfer"));
+        }
+        if (!member.isUp()) {
+            throw new Failure(ErrorCode.FAILED, node + " does not answer")
+                    .withNext(Step.run("doctor"));
+        }
+        List<String> lines = new ArrayList<>(
+                force
+                        ? List.of(
+                                leader.name() + " takes a snapshot, and " + node
+                                        + " replaces its state with it.",
+                                "The clients of " + node + " wait until it has arrived.")
+                        : List.of(leader.name() + " sends its newest snapshot, if " + node
+                                + " lacks entries of it."));
+        if (force && doubt != null) {
+            lines.add(doubt);
+        }
+        globals()
+                .output()
+                .print(Document.lines(
+                        lines,
+                        json -> json.put("node", node)
+                                .put("changed", false)
+                                .put("dryRun", true)
+                                .put("leader", leader.name())
+                                .put("warning", force ? doubt : null)));
     }
 
     private Failure notABackup() {

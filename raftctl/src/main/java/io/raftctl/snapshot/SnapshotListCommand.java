@@ -7,6 +7,7 @@ import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -83,10 +84,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                         + " log index are identical on all nodes.",
                 "Exit code 9: a snapshot in DIR is damaged.");
         node.describe(syntax, "all that answer", ", or DIR/ for a directory of backups");
-        syntax.option("--data-dir")
-                .label("DIR")
-                .about("data directory of a stopped node")
-                .takes(Path.class, value -> directory = value);
+        SharedOptions.dataDirectory(syntax).takes(Path.class, value -> directory = value);
         syntax.examples(
                 "raftctl snapshot list",
                 "raftctl snapshot list backups/",
@@ -98,7 +96,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         String typed = node.typed();
         if (directory == null && typed != null && isBackupDirectory(typed)) {
-            listBackups(TypedPath.parse(typed, "raftctl"));
+            listBackups(globals(), TypedPath.parse(typed, "raftctl"));
         } else if (directory == null) {
             listRunning(node.name());
         } else {
@@ -119,9 +117,10 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                         && !SavedBackup.files(Path.of(typed)).isEmpty();
     }
 
-    private void listBackups(Path from) {
-        List<SavedBackup> backups = SavedBackup.in(from, globals().delayedProgress());
-        Listing<SavedBackup> listing = globals().output().listing(SavedBackup.SHAPE);
+    /** Verifies and lists the backups in a directory, and fails if one is damaged. */
+    static void listBackups(Globals globals, Path from) {
+        List<SavedBackup> backups = SavedBackup.in(from, globals.delayedProgress());
+        Listing<SavedBackup> listing = globals.output().listing(SavedBackup.SHAPE);
         listing.add(backups);
         listing.end();
         List<String> errors = backups.stream()

@@ -2,10 +2,11 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.SnapshotArgument;
 import io.raftctl.backup.SnapshotTimeouts;
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.NodeFile;
 import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.RewindableFile;
@@ -32,6 +33,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     private @Nullable String listen;
     private @Nullable Long bump;
     private @Nullable String prefix;
+    private @Nullable Path config;
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
@@ -81,8 +83,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .label("PREFIX")
                 .about("restore only the keys with this prefix")
                 .takes(String.class, value -> prefix = value);
-        syntax.option("--data-dir")
-                .label("DIR")
+        SharedOptions.dataDirectory(syntax)
                 .about("create a new cluster in this new or empty directory")
                 .takes(Path.class, value -> directory = value);
         syntax.option("--id")
@@ -93,11 +94,15 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .label("HOST:PORT")
                 .about("with --data-dir: address of the only voter")
                 .takes(String.class, value -> listen = value);
+        SharedOptions.config(syntax)
+                .about(
+                        "a node's configuration, which names the cluster; with --data-dir, it gives --id and --listen")
+                .takes(Path.class, value -> config = value);
         syntax.option("--bump-revision")
                 .label("N")
                 .about("revisions to skip after the file's (default 1000000000)")
                 .takes(Long.class, value -> bump = value);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot restore backup.snap",
@@ -122,6 +127,9 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                     .withNext(
                             "for a second restore: --bump-revision " + 2 * NewCluster.DEFAULT_BUMP);
         }
+        if (config != null) {
+            applyConfig(config);
+        }
         if (directory != null) {
             if (id == null || listen == null) {
                 throw Failure.usage("--data-dir needs --id and --listen")
@@ -131,7 +139,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
             long skipped = bump == null ? NewCluster.DEFAULT_BUMP : bump;
             OfflineRestore.run(
                     globals(),
-                    new OfflineRestore.Arguments(file, directory, id, listen, skipped, dryRun));
+                    new OfflineRestore.Arguments(
+                            file, directory, id, listen, config, skipped, dryRun));
         } else if (bump != null && prefix != null) {
             throw Failure.usage("--bump-revision cannot be used with --prefix")
                     .withNext("omit --prefix to restore all keys");
@@ -145,6 +154,16 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
             restoreOnline();
         }
         return 0;
+    }
+
+    private void applyConfig(Path path) {
+        NodeFile settings = new NodeFile(path);
+        if (directory == null) {
+            globals().connection().useNodeFile(settings, path);
+        } else {
+            id = id == null ? settings.id() : id;
+            listen = listen == null ? settings.address() : listen;
+        }
     }
 
     private void restoreOnline() {

@@ -5,14 +5,15 @@ import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.NodeFile;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftctl.output.Document;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.files.TypedPath;
@@ -24,6 +25,7 @@ import io.raftd.text.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +52,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
     private boolean stale;
     private @Nullable Path dataDirectory;
     private boolean overwrite;
+    private boolean dryRun;
 
     private final Moment moment = new Moment();
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
@@ -82,25 +85,25 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 .label("N")
                 .about("keep only the newest N good backups in the directory")
                 .takes(Long.class, value -> keep = value);
-        syntax.option("--config")
-                .label("FILE.toml")
+        SharedOptions.config(syntax)
                 .about("read addresses, certificate and backup settings from a node's"
                         + " configuration")
                 .takes(Path.class, value -> config = value);
-        syntax.option("--node")
-                .label("ID")
+        SharedOptions.node(syntax)
                 .about("read only from this node (default: an up-to-date follower, else the"
                         + " leader, and the next node if one fails or stalls)")
                 .takes(String.class, value -> node = value);
         syntax.option("--stale")
                 .about("do not ask a quorum; the file may lack the latest writes")
                 .flag(on -> stale = on);
-        syntax.option("--data-dir")
-                .label("DIR")
+        SharedOptions.dataDirectory(syntax)
                 .about("read from the data directory of a stopped node")
                 .takes(Path.class, value -> dataDirectory = value);
         moment.describe(syntax);
         syntax.option("--overwrite").about("replace FILE if it exists").flag(on -> overwrite = on);
+        SharedOptions.dryRun(syntax)
+                .about("with DIR/: show which old backups would be deleted, and save nothing")
+                .flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot save backup.snap",
@@ -121,16 +124,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
 
     private void applyConfig(Path path) {
         NodeFile settings = new NodeFile(path);
-        ClusterContext cluster = settings.context();
-        if (cluster == null) {
-            throw Failure.usage(path + " has no address of a node")
-                    .withNext("set listen in that file");
-        }
-        if (globals().connection().contexts().isExplicit()) {
-            throw Failure.usage("--config and --context both name a cluster")
-                    .withNext("omit one of them");
-        }
-        globals().connection().useContext(cluster);
+        globals().connection().useNodeFile(settings, path);
         if (destination == null) {
             destination = settings.backupDirectory();
             toDirectory = true;
@@ -161,6 +155,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         if (toDirectory && (stale || dataDirectory != null || moment.isPast())) {
             throw Failure.usage("a directory of backups takes only current ones")
                     .withNext("name a file, such as backup.snap");
+        }
+        if (dryRun && !toDirectory) {
+            throw Failure.usage("--dry-run needs a directory, but " + destination + " is not one")
+                    .withNext("omit --dry-run; saving to a file deletes nothing");
         }
         if (dataDirectory != null && node != null) {
             throw Failure.usage("--data-dir cannot be used with node '" + node + "'")
@@ -200,6 +198,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 past.fromRunning(probe, names, minIndex.applyAsLong(names.get(0)), deadline);
                 return 0;
             }
+            if (dryRun) {
+                printPlan(new BackupDirectory(file, Objects.requireNonNull(view.clusterId())));
+                return 0;
+            }
             CurrentBackup backup = new CurrentBackup(globals(), probe, deadline);
             if (toDirectory) {
                 backUp(file, to -> backup.save(names, minIndex, to).contents(), view, probe);
@@ -220,6 +222,26 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private void printPlan(BackupDirectory directory) {
+        Path file = directory.fileAt(Instant.now());
+        List<String> surplus = keep == null
+                ? List.of()
+                : directory
+                        .surplus(file, keep, globals().delayedProgress(), globals()::say)
+                        .stream()
+                        .map(Path::toString)
+                        .toList();
+        List<String> lines = new ArrayList<>(List.of("Would save " + file));
+        surplus.forEach(old -> lines.add("Would delete " + old));
+        globals()
+                .output()
+                .print(Document.lines(
+                        lines,
+                        json -> json.put("file", file.toString())
+                                .put("dryRun", true)
+                                .strings("deleted", surplus)));
     }
 
     private ClusterView view(ClusterProbe probe, TransferDeadline deadline) {

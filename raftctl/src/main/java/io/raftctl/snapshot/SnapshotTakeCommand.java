@@ -2,12 +2,12 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.SnapshotTimeouts;
-import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
@@ -42,7 +42,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                 "Exit code 11: with --all, only some of the nodes took a snapshot.");
         node.describe(syntax, "the leader");
         syntax.option("--all").about("take a snapshot on each member in turn").flag(on -> all = on);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
                 "raftctl snapshot take",

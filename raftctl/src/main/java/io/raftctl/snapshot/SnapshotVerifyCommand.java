@@ -1,9 +1,13 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.backup.SavedBackup;
 import io.raftctl.backup.SnapshotArgument;
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.protocol.ErrorCode;
 
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */
@@ -17,7 +21,7 @@ final class SnapshotVerifyCommand extends Verb implements Callable<Integer> {
                 "Contacts no node.",
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.");
-        file.describe(syntax);
+        file.describe(syntax, "snapshot file, DIR/ for all backups there, or - for stdin");
         syntax.examples(
                 "raftctl snapshot verify backup.snap",
                 "raftctl snapshot verify backup.snap && cp backup.snap /mnt/backups",
@@ -26,6 +30,15 @@ final class SnapshotVerifyCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Path directory = file.directory();
+        if (directory != null) {
+            if (SavedBackup.files(directory).isEmpty()) {
+                throw new Failure(ErrorCode.NOT_FOUND, directory + " has no backup")
+                        .withNext("name a backup file, or a directory with .snap files");
+            }
+            SnapshotListCommand.listBackups(globals(), directory);
+            return 0;
+        }
         SnapshotDocument intact = SnapshotDocument.read(file.input(globals()));
         globals()
                 .output()

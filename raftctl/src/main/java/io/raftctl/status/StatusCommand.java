@@ -2,6 +2,7 @@ package io.raftctl.status;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -36,15 +37,16 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                         + " that all members support.",
                 "Use -o wide to see the cluster id, the feature level and more columns.",
                 "Exits with code 0 if any node answers, and with 3 otherwise.");
-        syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);
-        syntax.option("--interval")
-                .label("DURATION")
-                .about("time between refreshes with --watch (default 1s)")
+        SharedOptions.follow(syntax, "--watch")
+                .about("refresh until interrupted")
+                .flag(on -> watch = on);
+        SharedOptions.interval(syntax)
+                .about("time between refreshes with --follow (default 1s)")
                 .takes(Duration.class, value -> interval = value);
         syntax.examples(
                 "raftctl status",
                 "raftctl status -o json",
-                "raftctl status --watch -o jsonl",
+                "raftctl status --follow -o jsonl",
                 "raftctl -e 10.0.0.1:7001 status -o wide");
     }
 
@@ -67,7 +69,7 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
 
     private int watch(ClusterProbe probe, Duration timeout) {
         if (globals().format() == OutputFormat.JSON) {
-            throw Failure.usage("--watch cannot be used with -o json").withNext("-o jsonl");
+            throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
         Output output = globals().output();
         boolean screen =

@@ -3,6 +3,7 @@ package io.raftctl.status;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.FeatureLevelStatus;
+import io.raftctl.cluster.LastBackup;
 import io.raftctl.cluster.PlainPasswords;
 import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Findings;
@@ -118,7 +119,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         String limits = Stream.of(
                         size == null ? null : "state " + size,
                         level.summary(page.style().wide()),
-                        new AutopilotStatus(view).summary())
+                        new AutopilotStatus(view).summary(),
+                        LastBackup.of(view).map(LastBackup::toString).orElse(null))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
         if (!limits.isEmpty()) {
@@ -209,6 +211,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                         .put("address", joiner.getAddress())
                         .put("next", commands.address(joinCommand(joiner)).toString()));
         new AutopilotStatus(view).json(json);
+        json.time("lastBackupTime", LastBackup.of(view).map(LastBackup::timeMs).orElse(null));
     }
 
     private static void lease(Json json, @Nullable Lease lease) {

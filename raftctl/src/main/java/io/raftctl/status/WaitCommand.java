@@ -2,6 +2,7 @@ package io.raftctl.status;
 
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.CatchUpWatch;
@@ -57,8 +58,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         syntax.parameters("COND", 1)
                 .about("one or more of the conditions above")
                 .takesAll(String.class, values -> texts = values);
-        syntax.option("--node")
-                .label("ID")
+        SharedOptions.node(syntax)
                 .about("check applied=N on this node instead of the leader")
                 .takes(String.class, value -> node = value);
         syntax.option("--all").about("check applied=N on every member").flag(on -> all = on);

@@ -24,6 +24,10 @@ import java.util.Objects;
 record IssueReport(String message, List<Path> written, List<String> next) implements Document {
     static final IssueReport UNCHANGED = new IssueReport("unchanged", List.of(), List.of());
 
+    static IssueReport ofPlan(String message) {
+        return new IssueReport(message, List.of(), List.of());
+    }
+
     /** Where the suggested commands put a node's certificate files and its data. */
     private record Place(Endpoint address, boolean sharesMachine, String id) {
         static Place of(String id, Map<String, Endpoint> nodes) {

@@ -1,6 +1,7 @@
 package io.raftctl.tls;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
@@ -13,6 +14,7 @@ import java.util.Set;
 /** {@code raftctl tls renew}: replaces keys and certificates, and keeps their names and roles. */
 final class TlsRenewCommand extends IssuingVerb {
     private List<String> names = List.of();
+    private boolean dryRun;
 
     @Override
     public void describe(Syntax syntax) {
@@ -24,6 +26,7 @@ final class TlsRenewCommand extends IssuingVerb {
         syntax.parameters("NAME", 0)
                 .about("nodes or clients to renew (default: all)")
                 .takesAll(String.class, words -> names = words);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples("raftctl tls renew pki", "raftctl tls renew pki n2 --days 90");
     }
 
@@ -50,6 +53,10 @@ final class TlsRenewCommand extends IssuingVerb {
                             ErrorCode.NOT_FOUND,
                             ca.path() + " has no directory of a node or client")
                     .withNext(Step.run("tls", "node", ca.path(), "ID=HOST:PORT"));
+        }
+        if (dryRun) {
+            return IssueReport.ofPlan("Would renew " + Phrases.and(renewed) + " for "
+                    + Phrases.count(ca.days(), "day"));
         }
         ca.renew(renewed);
         return IssueReport.ofReplaced(

@@ -2,6 +2,7 @@ package io.raftctl.tls;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.ClientOptions;
@@ -29,6 +30,7 @@ import java.util.Map;
  */
 final class TlsRotateCaCommand extends IssuingVerb {
     private boolean force;
+    private boolean dryRun;
 
     @Override
     public void describe(Syntax syntax) {
@@ -42,6 +44,7 @@ final class TlsRotateCaCommand extends IssuingVerb {
                         + " new files.");
         describeDirectory(syntax, "the directory of the CA");
         syntax.option("--force").about("skip all checks of the members").flag(on -> force = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples("raftctl tls rotate-ca pki");
     }
 
@@ -59,19 +62,18 @@ final class TlsRotateCaCommand extends IssuingVerb {
                             "if the nodes are stopped and have the files, add --force");
         }
         String state = switch (step) {
-            case 1 -> {
-                ca.addNewCa();
-                yield "the files trust the old and the new CA";
-            }
-            case 2 -> {
-                ca.switchToNewCa();
-                yield "the new CA has signed all certificates";
-            }
-            default -> {
-                ca.dropOldCa();
-                yield "the files trust only the new CA";
-            }
+            case 1 -> "the files trust the old and the new CA";
+            case 2 -> "the new CA has signed all certificates";
+            default -> "the files trust only the new CA";
         };
+        if (dryRun) {
+            return IssueReport.ofPlan("Would take step " + step + " of 3, after which " + state);
+        }
+        switch (step) {
+            case 1 -> ca.addNewCa();
+            case 2 -> ca.switchToNewCa();
+            default -> ca.dropOldCa();
+        }
         return IssueReport.ofReplaced(
                 "Step " + step + " of 3: " + state,
                 ca,

@@ -6,6 +6,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -68,7 +69,7 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 .label("NAME")
                 .about("reverse only the entries of this caller, or of this session")
                 .takesAll(String.class, names -> by = names);
-        ChangePlan.dryRunOption(syntax).flag(on -> dryRun = on);
+        SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl undo 8214",
                 "raftctl undo --revision 7730",

@@ -47,6 +47,15 @@ class ForeignCommandsTest {
         move-leader n2                     | leader transfer n2
         snapshot status f                  | snapshot inspect f
         log show -f --tail 3               | log show --follow --last 3
+        log -n 3                           | log show --last 3
+        log -f -u n2                       | log show --follow --node n2
+        log stats --data d                 | log stats --data-dir d
+        events --tail=5 --watch            | events --last=5 --follow
+        elections --watch                  | elections watch
+        elections --since 1h               | elections history --since 1h
+        snapshot install --node n2         | snapshot install n2
+        leader transfer --id=n2            | leader transfer n2
+        status --every 1s                  | status --interval 1s
         BENCH w1                           | bench W1
         raftctl status                     | status
         kv help get                        | kv get --help
@@ -62,10 +71,35 @@ class ForeignCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"get nodes", "delete n3", "watch a", "kv dle k", "kv get k -f"})
+    @ValueSource(
+            strings = {
+                "get nodes",
+                "delete n3",
+                "watch a",
+                "kv dle k",
+                "kv get k -f",
+                "snapshot create",
+                "member remove -u n3",
+                "member update h:1 --node n2"
+            })
     void doesNotTranslateAmbiguousLine(String typed) {
         assertThat(ForeignCommands.translate(new TypedLine(ROOT, List.of(typed.split(" ")))))
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        snapshot create b.snap | next: raftctl snapshot save b.snap
+        delete member n3       | next: raftctl member remove n3
+        join n4 h:1            | next: raftctl member add n4 h:1
+        drain node n1          | next: raftctl member can-stop ID
+        lease grant 60         | next: raftctl kv put KEY VALUE --ttl DURATION
+        rm -r app/             | next: raftctl kv del KEY
+        backup --data-dir n1   | next: raftctl snapshot save FILE
+        drain                  | next: raftctl member can-stop ID
+        """)
+    void adviceHasTheUsersOwnArguments(String typed, String advice) {
+        assertThat(new Cli().run(typed.split(" ")).err()).contains(advice + "\n");
     }
 
     @Test

@@ -103,8 +103,8 @@ class DashboardCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--refresh 99ms | --refresh 99ms is not between 100ms and 1m",
-                "--refresh 61s | --refresh 61s is not between 100ms and 1m",
+                "--refresh 99ms | --interval 99ms is not between 100ms and 1m",
+                "--refresh 61s | --interval 61s is not between 100ms and 1m",
                 "--refresh soon | is not a duration",
                 "--view votes | next: overview, elections,",
                 "--view 0 | --view 0 is not between 1 and 9",

@@ -74,7 +74,7 @@ class SplitBrainTest {
         Replay replay = new Replay(NAME, false).until("healed");
         for (int[] size : Replay.SIZES) {
             assertThat(replay.screen(size[0], size[1]))
-                    .contains("The split has healed", "n1 and n2 dropped 2 entries");
+                    .contains("The split has healed", "n1 and n2 dropped 2 uncommitted entries");
         }
     }
 

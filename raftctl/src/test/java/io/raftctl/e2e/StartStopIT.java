@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@code raftd start} and {@code raftd stop}, and the files that scripts give a node. */
+/** Tests the verbs of raftd that init scripts call, and the files that scripts give a node. */
 class StartStopIT extends ScriptedNode {
     private static final String STOP = "raftd stop --data n1";
 
@@ -51,6 +51,30 @@ class StartStopIT extends ScriptedNode {
                 .startsWith("stopped process " + pids.get(0));
         assertThat(nodes()).isEmpty();
         assertThat(succeed(node + " stop").out()).isEqualTo("no node runs on " + dir + "/n1\n");
+    }
+
+    @Test
+    void statusAndReloadHaveTheExitCodesOfInitScripts() {
+        String status = "raftd status --data n1 --pid-file pid";
+        String reload = "raftd reload --data n1";
+        assertThat(succeed(status + " || echo $?").out()).endsWith("exist\n3\n");
+        assertFails(reload, 7, "no node runs");
+        succeed("echo 'leader-priority = 10' >a.toml; " + start + " --config a.toml");
+        assertThat(succeed(status).out()).startsWith("n1 at " + address + " runs as process");
+
+        assertThat(succeed("echo 'heartbeat = \"50ms\"' >a.toml; " + reload).out())
+                .isEqualTo("n1 has reloaded, but needs a restart for heartbeat\n");
+        assertFails("echo 'leader-priority = 500' >a.toml; " + reload, 6, "leader-priority");
+        assertFails("echo 'colour = 1' >a.toml; " + reload, 6, "no setting 'colour'");
+        assertFails("raftd reload --config a.toml", 6, "no setting 'colour'");
+        assertThat(succeed("raftd status --config a.toml || echo $?").out()).endsWith("\n4\n");
+        assertThat(succeed(": >a.toml; " + reload).out()).isEqualTo("n1 has reloaded\n");
+
+        String killed = "kill -KILL $(cat pid); while " + status + " >out; do :; done; ";
+        assertThat(succeed(killed + "until " + status + " || [ $? = 1 ]; do :; done")
+                        .out())
+                .endsWith("pid exists\n");
+        assertFails("raftd start --data n1", 2, "--id n1 --listen " + address);
     }
 
     @Test

@@ -23,7 +23,6 @@ final class Programs {
             "LEASE",
             "ADDR",
             "CLUSTER-ID",
-            "CONTEXT",
             "COUNT",
             "DURATION",
             "HOST,...",
@@ -107,6 +106,7 @@ final class Programs {
                                 : ValueCompletion.MEMBERS;
                     case "DIR" -> ValueCompletion.DIRECTORIES;
                     case "DIR|FILE|HOST:PORT", "CMD" -> ValueCompletion.FILES;
+                    case "CONTEXT" -> ValueCompletion.CONTEXTS;
                     case "COND" -> ValueCompletion.CONDITIONS;
                     case "VERB" -> ValueCompletion.UNKNOWN;
                     case "ACCESS" -> ValueCompletion.words(List.of("read", "write", "readwrite"));

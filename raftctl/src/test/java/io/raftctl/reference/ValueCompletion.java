@@ -18,6 +18,7 @@ record ValueCompletion(String text) {
     static final ValueCompletion MEMBERS = new ValueCompletion("@members");
     static final ValueCompletion VOTERS = new ValueCompletion("@voters");
     static final ValueCompletion LEARNERS = new ValueCompletion("@learners");
+    static final ValueCompletion CONTEXTS = new ValueCompletion("@contexts");
     static final ValueCompletion NODES = new ValueCompletion("@nodes");
 
     static ValueCompletion words(List<String> words) {

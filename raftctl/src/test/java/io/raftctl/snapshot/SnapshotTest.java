@@ -286,7 +286,7 @@ class SnapshotTest {
             Result result = new Cli().run("snapshot", verb, dir + "/none");
             assertThat(result.exit()).isEqualTo(7);
             assertThat(result.err()).startsWith("raftctl: " + dir + "/none does not exist\n");
-            assertThat(new Cli().run("snapshot", verb, dir.toString()).exit()).isEqualTo(1);
+            assertThat(new Cli().run("snapshot", verb, dir.toString()).exit()).isEqualTo(7);
             assertThat(new Cli().run("snapshot", verb).exit()).isEqualTo(2);
         }
     }

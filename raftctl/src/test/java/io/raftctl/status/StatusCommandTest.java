@@ -84,7 +84,8 @@ class StatusCommandTest {
                         "quorum",
                         "nodes",
                         "joiners",
-                        "autopilot");
+                        "autopilot",
+                        "lastBackupTime");
         assertThat(status.get("quorum"))
                 .hasToString("{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}");
         JsonObject node = status.getAsJsonArray("nodes").get(0).getAsJsonObject();

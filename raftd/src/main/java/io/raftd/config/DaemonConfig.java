@@ -266,6 +266,10 @@ public record DaemonConfig(
         return options.get(Setting.DATA, FileNames::data);
     }
 
+    public static @Nullable Path pidFile(SettingValues options) {
+        return path(options, Setting.PID_FILE);
+    }
+
     /** Parses the value of {@code --log-level}. */
     public static Level level(SettingValues options) {
         return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));

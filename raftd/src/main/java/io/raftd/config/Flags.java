@@ -1,10 +1,7 @@
 package io.raftd.config;
 
-import io.raftd.storage.Identity;
 import io.raftd.text.InvalidInputException;
-import io.raftd.text.Spelling;
 import io.raftd.units.Quantities;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -28,7 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * all of them, so that one line of options can start, check and stop a node.
  */
 public final class Flags {
-    private static final String CONFIG = "--config";
+    static final String CONFIG = "--config";
     static final String DETACH = "--detach";
     private static final String TIMEOUT = "--timeout";
     private static final String FORCE = "--force";
@@ -39,6 +36,7 @@ public final class Flags {
         "  raftd start --id n1 --listen 127.0.0.1:7001 --data n1 \\",
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
         "  raftd start --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
+        "  raftd status --data n4",
         "  raftd stop --data n4",
         "  raftd --config /etc/raftd/raftd.toml",
         "  raftd check --config /etc/raftd/raftd.toml"
@@ -50,12 +48,19 @@ public final class Flags {
         RUN("Run one node of a Raft cluster."),
         START("Start the node in the background, unless it already runs."),
         STOP("Stop the node of a data directory, and wait until it is gone."),
+        STATUS("Say whether the node of a data directory runs: exit code 0, or 3 if not."),
+        RELOAD("Make the node of a data directory reread its configuration and TLS files."),
         CHECK("Check the configuration, directory, port, clock and disk.");
 
         private final String description;
 
         Verb(String description) {
             this.description = description;
+        }
+
+        /** Returns whether it works on a node that runs, and so needs only the directory. */
+        public boolean isForRunningNode() {
+            return this == STOP || this == STATUS || this == RELOAD;
         }
 
         private String word() {
@@ -69,7 +74,7 @@ public final class Flags {
      * A parsed command line.
      *
      * @param text the help or version text to print instead of running the node, or null
-     * @param timeout how long {@code stop} waits
+     * @param timeout how long {@code stop} or {@code reload} waits
      */
     public record Invocation(
             @Nullable String text,
@@ -83,7 +88,7 @@ public final class Flags {
     public Flags(String version) {
         CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
         raftd.usageMessage().customSynopsis("raftd [COMMAND] [OPTIONS]");
-        for (Verb verb : List.of(Verb.START, Verb.STOP, Verb.CHECK)) {
+        for (Verb verb : List.of(Verb.START, Verb.STOP, Verb.STATUS, Verb.RELOAD, Verb.CHECK)) {
             raftd.addSubcommand(verb.word(), spec(version, verb));
         }
         line = new CommandLine(raftd)
@@ -115,14 +120,14 @@ public final class Flags {
                                 + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build())
                 .addOption(OptionSpec.builder(DETACH)
-                        .hidden(verb == Verb.START || verb == Verb.STOP)
+                        .hidden(verb == Verb.START || verb.isForRunningNode())
                         .arity("0")
                         .type(boolean.class)
                         .description("Like `raftd start`, but fail if the node already runs.")
                         .build());
         for (Setting setting : Setting.values()) {
             spec.addOption(option(setting)
-                    .hidden(verb == Verb.STOP && setting != Setting.DATA)
+                    .hidden(verb.isForRunningNode() && setting != Setting.DATA)
                     .build());
         }
         if (verb == Verb.STOP) {
@@ -131,11 +136,14 @@ public final class Flags {
                     .type(boolean.class)
                     .description("Stop even a node that has its data only in memory.")
                     .build());
+        }
+        if (verb == Verb.STOP || verb == Verb.RELOAD) {
             spec.addOption(OptionSpec.builder(TIMEOUT)
                     .paramLabel("DURATION")
                     .type(String.class)
                     .description(
-                            "Fail if the node has not ended by then. Default: " + DEFAULT_TIMEOUT)
+                            "Fail if the node has not " + (verb == Verb.STOP ? "ended" : "reloaded")
+                                    + " by then. Default: " + DEFAULT_TIMEOUT)
                     .build());
         }
         spec.usageMessage()
@@ -178,6 +186,12 @@ public final class Flags {
         ParseResult parsed;
         try {
             parsed = line.parseArgs(args);
+        } catch (UnmatchedArgumentException e) {
+            List<String> translated = Habits.translate(List.of(args), e.getUnmatched());
+            if (translated == null) {
+                throw Habits.explain(List.of(args), e.getUnmatched());
+            }
+            return parse(translated.toArray(String[]::new));
         } catch (ParameterException e) {
             throw explain(e);
         }
@@ -223,10 +237,6 @@ public final class Flags {
     }
 
     private static ExitException explain(ParameterException e) {
-        if (e instanceof UnmatchedArgumentException unmatched
-                && !unmatched.getUnmatched().isEmpty()) {
-            return unknown(unmatched.getUnmatched().get(0));
-        }
         if (e instanceof MissingParameterException missing
                 && missing.getMissing().get(0) instanceof OptionSpec option) {
             return ExitException.usage(
@@ -243,39 +253,6 @@ public final class Flags {
     private static ExitException repeated(String flag) {
         return ExitException.usage(
                 flag + " is given twice", "give it once, with commas between the items of a list");
-    }
-
-    private static ExitException unknown(String argument) {
-        boolean isOption = argument.startsWith("-");
-        String word = isOption ? argument.split("=", 2)[0] : argument;
-        String problem = (isOption ? "no option '" : "unexpected argument '") + word + "'";
-        if (!isOption && new File(word, Identity.FILE).exists()) {
-            return ExitException.usage(problem, "--data " + word);
-        }
-        if (word.endsWith(".toml")) {
-            return ExitException.usage(problem, CONFIG + " " + word);
-        }
-        if (List.of("-d", "--daemon", "--daemonize", "--background").contains(word)) {
-            return ExitException.usage(problem, "raftd start, with the same options");
-        }
-        if (word.equals("restart")) {
-            return ExitException.usage(
-                    problem,
-                    "raftd stop, and then raftd start",
-                    "for all nodes in turn: raftctl restart");
-        }
-        Setting setting = Setting.similarTo(word);
-        String similar = setting != null
-                ? setting.flag()
-                : Spelling.closest(
-                        word,
-                        List.of("start", "stop", "check", CONFIG, DETACH, "--help", "--version"));
-        if (similar != null && !similar.equals(word)) {
-            return ExitException.usage(problem, similar);
-        }
-        return ExitException.usage(
-                problem,
-                isOption ? "raftd --help" : "raftd --help, or raftctl --help to manage a cluster");
     }
 
     private static Duration timeout(String text) {

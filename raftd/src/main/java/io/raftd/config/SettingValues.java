@@ -129,7 +129,7 @@ public final class SettingValues {
         return lines;
     }
 
-    boolean has(Setting setting) {
+    public boolean has(Setting setting) {
         return given.containsKey(setting);
     }
 

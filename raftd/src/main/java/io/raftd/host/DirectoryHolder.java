@@ -68,7 +68,7 @@ record DirectoryHolder(
                 || state != null && state.directory().equals(RunState.nameOf(directory));
     }
 
-    private static @Nullable RunState noteOf(Path lock) throws IOException {
+    static @Nullable RunState noteOf(Path lock) throws IOException {
         return RunState.parse(DirectoryLock.read(lock).note());
     }
 

@@ -38,6 +38,15 @@ record LocalProcess(ProcessHandle handle) {
                 || List.of(handle.info().arguments().orElse(new String[0])).contains(MAIN_CLASS);
     }
 
+    /** Sends SIGHUP, for which Java has no method, and returns whether that was allowed. */
+    boolean hangUp() throws IOException, InterruptedException {
+        return new ProcessBuilder("/bin/sh", "-c", "kill -HUP " + pid())
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start()
+                        .waitFor()
+                == 0;
+    }
+
     boolean isFrozen() {
         return status("State").startsWith("T");
     }

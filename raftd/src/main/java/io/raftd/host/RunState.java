@@ -10,17 +10,31 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node notes in its directory's lock for {@code raftd start} and {@code raftd stop}.
- * Releases before 1.2.0 note nothing.
+ * What a node notes in its directory's lock for the other verbs of {@code raftd}. Releases before
+ * 1.2.0 note nothing.
  *
  * @param node the node's id and addresses
  * @param directory stands for the path at which the node has opened its directory; empty in 1.2.0
  * @param objections how often a stop has found that the directory lacks data
  * @param loss what the last of those stops has found
+ * @param reload the result of the last reload; null up to 1.2.0
  */
-public record RunState(Phase phase, String node, String directory, int objections, String loss) {
+public record RunState(
+        Phase phase,
+        String node,
+        String directory,
+        int objections,
+        String loss,
+        @Nullable Reload reload) {
     private static final Pattern NOTE =
-            Pattern.compile("(STARTING|READY|STOPPING) +(.+)(?:\n(\\S+) (\\d{1,9}) (.*))?");
+            Pattern.compile("(STARTING|READY|STOPPING) +(.+)(?:\n(\\S+) (\\d{1,9}) (.*)"
+                    + "(?:\n(\\d{1,9}) (reloaded|failed) (.*))?)?");
+
+    /** Stands for a line break within the one line that a result has in the lock. */
+    private static final String BREAK = "\t";
+
+    /** The {@code count}th reload of the configuration, and what to tell the operator about it. */
+    public record Reload(int count, boolean failed, String text) {}
 
     /** How far the process has come. */
     public enum Phase {
@@ -30,7 +44,13 @@ public record RunState(Phase phase, String node, String directory, int objection
     }
 
     public static RunState starting(DaemonConfig config, Path realDirectory) {
-        return new RunState(Phase.STARTING, describe(config), nameOf(realDirectory), 0, "");
+        return new RunState(
+                Phase.STARTING,
+                describe(config),
+                nameOf(realDirectory),
+                0,
+                "",
+                new Reload(0, false, ""));
     }
 
     static String describe(DaemonConfig config) {
@@ -52,24 +72,43 @@ public record RunState(Phase phase, String node, String directory, int objection
         }
         Phase phase = Phase.valueOf(parts.group(1));
         return parts.group(3) == null
-                ? new RunState(phase, parts.group(2), "", 0, "")
+                ? new RunState(phase, parts.group(2), "", 0, "", null)
                 : new RunState(
                         phase,
                         parts.group(2),
                         parts.group(3),
                         Integer.parseInt(parts.group(4)),
-                        parts.group(5));
+                        parts.group(5),
+                        parts.group(6) == null
+                                ? null
+                                : new Reload(
+                                        Integer.parseInt(parts.group(6)),
+                                        parts.group(7).equals("failed"),
+                                        parts.group(8).replace(BREAK, "\n")));
     }
 
     /** Returns the state in a later phase. A phase that has passed changes nothing. */
     public RunState reach(Phase next) {
         return next.compareTo(phase) < 0
                 ? this
-                : new RunState(next, node, directory, objections, loss);
+                : new RunState(next, node, directory, objections, loss, reload);
     }
 
     public RunState object(String lost) {
-        return new RunState(phase, node, directory, objections + 1, lost);
+        return new RunState(phase, node, directory, objections + 1, lost, reload);
+    }
+
+    public RunState reloaded(boolean failed, String text) {
+        Reload next = new Reload(reload == null ? 1 : reload.count + 1, failed, text);
+        return new RunState(phase, node, directory, objections, loss, next);
+    }
+
+    /** Returns the options that give the node's id and addresses. */
+    String options() {
+        return "--id "
+                + node.replace(" at ", " --listen ")
+                        .replace("(advertised as ", "--advertise ")
+                        .replace(")", "");
     }
 
     /** Returns the address that the node advertises. */
@@ -77,8 +116,12 @@ public record RunState(Phase phase, String node, String directory, int objection
         return node.substring(node.lastIndexOf(' ') + 1).replace(")", "");
     }
 
-    /** Returns two lines. The length of the first is the same in each phase. */
+    /** Returns three lines. The length of the first is the same in each phase. */
     public String note() {
-        return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss;
+        return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss
+                + (reload == null
+                        ? ""
+                        : "\n" + reload.count + (reload.failed ? " failed " : " reloaded ")
+                                + reload.text.replace("\n", BREAK));
     }
 }

@@ -90,6 +90,16 @@ public final class NodeFile {
         return items("listen");
     }
 
+    public @Nullable String id() {
+        TomlValue id = root.get("id");
+        return id == null ? null : String.valueOf(id.content());
+    }
+
+    /** Returns the address at which other nodes reach this one, or null. */
+    public @Nullable String address() {
+        return ownAddress().stream().findFirst().orElse(null);
+    }
+
     private List<String> items(String key) {
         TomlValue value = root.get(key);
         return value == null ? List.of() : value.items();

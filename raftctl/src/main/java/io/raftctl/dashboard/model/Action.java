@@ -13,6 +13,9 @@ public sealed interface Action {
     /** Runs {@code snapshot take}. A null node selects every node. */
     record TakeSnapshot(@Nullable String node) implements Action {}
 
+    /** Runs {@code snapshot install --force}. */
+    record InstallSnapshot(String node) implements Action {}
+
     /**
      * Runs {@code doctor}. This command changes nothing and needs no dry run, so
      * {@link ActionRunner#plan} runs the real command.

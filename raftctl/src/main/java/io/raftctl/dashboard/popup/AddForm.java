@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.popup;
 
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -15,8 +16,13 @@ public final class AddForm extends ActionForm {
     private final FormControl.Choice role = new FormControl.Choice(
             "Role", List.of("voter", "learner: gets all data, but does not vote"), 0);
 
-    public AddForm() {
+    /** Creates the form, filled in for the first node that waits to be added. */
+    public AddForm(List<JoinerView> waiting) {
         super('A', "Add a member", "Add");
+        if (!waiting.isEmpty()) {
+            id.fill(waiting.get(0).id());
+            address.fill(waiting.get(0).address());
+        }
     }
 
     private boolean isLearner() {

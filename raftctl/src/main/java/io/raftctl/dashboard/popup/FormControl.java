@@ -51,6 +51,10 @@ sealed interface FormControl {
             this.label = label;
         }
 
+        void fill(String given) {
+            text = given;
+        }
+
         String text() {
             return text;
         }

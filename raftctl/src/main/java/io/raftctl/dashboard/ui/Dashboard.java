@@ -21,6 +21,7 @@ import io.raftctl.dashboard.popup.AddForm;
 import io.raftctl.dashboard.popup.DetailsPopup;
 import io.raftctl.dashboard.popup.DoctorPopup;
 import io.raftctl.dashboard.popup.HelpPopup;
+import io.raftctl.dashboard.popup.InstallForm;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.popup.RemoveForm;
 import io.raftctl.dashboard.popup.SnapshotForm;
@@ -32,6 +33,7 @@ import io.raftctl.dashboard.view.NodePage;
 import io.raftctl.dashboard.view.Pane;
 import io.raftctl.dashboard.view.ViewItem;
 import io.raftctl.dashboard.view.Zoom;
+import io.raftctl.diagnosis.JoinerView;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.ArrayList;
@@ -386,8 +388,18 @@ public final class Dashboard {
         open(new SnapshotForm(selectedNode()));
     }
 
+    void install() {
+        ClusterView cluster = latest.polled();
+        if (cluster == null || InstallForm.followers(cluster).isEmpty()) {
+            message = "No follower answers";
+        } else {
+            open(new InstallForm(cluster, selectedNode()));
+        }
+    }
+
     void add() {
-        open(new AddForm());
+        ClusterView cluster = latest.polled();
+        open(new AddForm(cluster == null ? List.of() : JoinerView.newcomers(cluster)));
     }
 
     void remove() {
@@ -500,7 +512,8 @@ public final class Dashboard {
                 .add("q quit")
                 .addIf(!live, "p pause", ". step", "> faster");
         if (page != null) {
-            return keys.addIf(changes, "T transfer", "S snapshot", "R remove");
+            return keys.addIf(changes, "T transfer", "S snapshot", "R remove")
+                    .addIf(changes && columns > Canvas.NORMAL, "I install");
         }
         return keys.addIf(
                         changes && pane().listsNodes(),
@@ -508,6 +521,7 @@ public final class Dashboard {
                         "S snapshot",
                         "A add",
                         "R remove")
+                .addIf(changes && pane().listsNodes() && columns > Canvas.NORMAL, "I install")
                 .addIf(pane().listsElections() || current == 0, "+/- zoom")
                 .add("/ filter")
                 .addIf(pane().isSortable(), "s sort")

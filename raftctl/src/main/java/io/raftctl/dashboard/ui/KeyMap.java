@@ -68,6 +68,7 @@ final class KeyMap {
             bind("q, ^C", "quit", Dashboard::quit, "q", "^c", "EOF"),
             change("T", "transfer leadership", Dashboard::transfer),
             change("S", "take a snapshot", Dashboard::snapshot),
+            change("I", "install a snapshot", Dashboard::install),
             change("A", "add a member", Dashboard::add),
             change("R", "remove the selected node", Dashboard::remove));
 

@@ -5,6 +5,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeLog;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.log.LogTail;
+import io.raftctl.offline.LogEntry;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -23,9 +24,15 @@ import org.jspecify.annotations.Nullable;
  *     committed entry if a node has one. Otherwise it is the leader's entry, or else the most
  *     common entry.
  * @param cells each node's entry, keyed by node id. The map iterates in display order.
+ * @param count how many entries it stands for, up to this index; more than one only for a run of
+ *     lease upkeep
  */
-record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry> cells)
+record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry> cells, long count)
         implements ViewItem {
+    LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry> cells) {
+        this(index, entry, state, cells, 1);
+    }
+
     /** The result of comparing all entries at an index. */
     enum State {
         COMMITTED("committed", CellStyle.PLAIN),
@@ -96,7 +103,37 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
         List<LogRow> rows = new ArrayList<>();
         indexes.forEach(
                 (index, lines) -> rows.add(row(index, lines, logs, leader).with(forks)));
-        return rows;
+        return folded(rows);
+    }
+
+    /** Makes one row of each run of committed renewals and expiry checks. */
+    private static List<LogRow> folded(List<LogRow> rows) {
+        List<LogRow> folded = new ArrayList<>();
+        for (LogRow row : rows) {
+            LogRow run = folded.isEmpty() ? null : folded.get(folded.size() - 1);
+            if (run != null
+                    && run.isUpkeep()
+                    && row.isUpkeep()
+                    && run.index + 1 == row.index
+                    && run.entry.term() == row.entry.term()) {
+                folded.set(
+                        folded.size() - 1,
+                        new LogRow(row.index, row.entry, row.state, row.cells, run.count + 1));
+            } else {
+                folded.add(row);
+            }
+        }
+        return folded;
+    }
+
+    private boolean isUpkeep() {
+        return state == State.COMMITTED && LogEntry.isLeaseUpkeep(entry.summary());
+    }
+
+    String summary() {
+        return count == 1
+                ? entry.summary()
+                : LogEntry.describeUpkeep(count) + ", from " + (index - count + 1);
     }
 
     /** Marks the entries on a fork as different, even if only one side's entry was read. */
@@ -210,7 +247,7 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
                 "term " + entry.term(),
                 entry.type(),
                 state.word,
-                entry.summary());
+                summary());
     }
 
     @Override
@@ -222,7 +259,7 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
                 .put("type", entry.type())
                 .put("size", entry.sizeBytes() + " bytes")
                 .put("time", Text.time(entry.timeMs()))
-                .put("what", entry.summary())
+                .put("what", summary())
                 .put("checksum", HexFormat.of().toHexDigits(entry.crc()));
         cells.forEach((node, nodeEntry) -> all.put("on " + node, words(nodeEntry)));
         return all.build();

@@ -171,7 +171,7 @@ final class LogsView implements View<LogRow> {
     }
 
     private static String what(LogRow row) {
-        String summary = ShortText.orNone(row.entry().summary());
+        String summary = ShortText.orNone(row.summary());
         return switch (row.state()) {
             case CONFLICT, DIVERGED -> row.state().word + ": " + summary;
             case COMMITTED, APPENDED -> summary;

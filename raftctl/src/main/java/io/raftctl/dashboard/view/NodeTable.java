@@ -1,11 +1,9 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.LastBackup;
 import io.raftctl.dashboard.canvas.Canvas;
-import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Panel;
-import io.raftctl.dashboard.canvas.Spans;
-import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.Split;
 import io.raftd.client.view.ClusterView;
@@ -16,7 +14,6 @@ import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -24,10 +21,6 @@ import java.util.stream.Stream;
 final class NodeTable {
     private static final int ROLE_WIDTH = "candidate".length();
     private static final int STATE_WIDTH = "unreachable 4m12s".length();
-    private static final int PERCENT_WIDTH = " 100%".length();
-    private static final int MIN_METER = 5;
-    private static final int MAX_METER = 20;
-    private static final int WARNING_PERCENT = 80;
 
     private NodeTable() {}
 
@@ -48,12 +41,14 @@ final class NodeTable {
                         .atLeast(6),
                 GridColumn.right("ROUND TRIP", 6, NodeItem::roundTrip),
                 GridColumn.right("DISK FREE", 3, NodeItem::disk),
-                new GridColumn<>(
-                        "QUOTA",
-                        GridColumn.Align.REST,
-                        5,
-                        MIN_METER + PERCENT_WIDTH,
-                        (node, width) -> quota(canvas, node, width)),
+                GridColumn.<NodeItem>right("COMMIT", 5, node -> node.field(Status::getCommitIndex))
+                        .atLeast(8),
+                GridColumn.right(
+                        "SNAPSHOT",
+                        6,
+                        node -> node.field(status -> status.getSnapshotIndex() == 0
+                                ? null
+                                : (Long) status.getSnapshotIndex())),
                 GridColumn.<NodeItem>left("VERSION", 8, node -> node.field(Status::getVersion))
                         .atLeast(versionWidth(input))
                         .faint(),
@@ -85,19 +80,6 @@ final class NodeTable {
                 : state;
     }
 
-    /** Shows how much of its limit the replicated state uses. */
-    private static Spans quota(Canvas canvas, NodeItem node, int width) {
-        Status status = node.nodeState().status();
-        if (status == null || status.getStateLimit() == 0) {
-            return Spans.faint("-");
-        }
-        long percent = new StateSize(status.getStateSize(), status.getStateLimit()).percent();
-        CellStyle style = percent < WARNING_PERCENT ? CellStyle.GOOD : CellStyle.WARNING;
-        return Sparkline.meter(
-                        canvas, percent / 100.0, Math.min(MAX_METER, width - PERCENT_WIDTH), style)
-                .add(String.format(Locale.ROOT, "%4d%%", percent), CellStyle.PLAIN);
-    }
-
     /** Returns text such as "48,210 keys, 812 MiB of 2.2 GiB; last backup 8h ago". */
     private static String summary(Canvas canvas, DashboardState state) {
         ClusterView cluster = Objects.requireNonNull(state.polled());
@@ -112,11 +94,9 @@ final class NodeTable {
         if (size != null) {
             parts.add(Phrases.size(size.bytes()) + " of " + Phrases.size(size.limit()));
         }
-        String backup = statuses(cluster)
-                .filter(status -> status.getBackupTimeMs() > 0 && canvas.columns() > Canvas.NARROW)
-                .map(status -> status.getWallTimeMs() - status.getBackupTimeMs())
-                .min(Long::compare)
-                .map(ms -> "; last backup " + ShortText.age(ms) + " ago")
+        String backup = LastBackup.of(cluster)
+                .filter(last -> canvas.columns() > Canvas.NARROW)
+                .map(last -> "; last backup " + ShortText.age(last.ageMs()) + " ago")
                 .orElse("");
         return String.join(", ", parts) + backup;
     }

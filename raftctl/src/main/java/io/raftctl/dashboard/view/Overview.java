@@ -8,7 +8,9 @@ import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.events.timeline.HealedSplit;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.Status;
 
 import java.util.Comparator;
 import java.util.List;
@@ -78,7 +80,7 @@ final class Overview implements View<NodeItem> {
             news.wrap(inside, "", healed.get(healed.size() - 1).detail(), CellStyle.GOOD);
             layout.add(0, Panel.of("The split has healed", news::draw)).rows(news.rows());
         }
-        TextBlock work = inProgress(inside, state);
+        TextBlock work = inProgress(inside, state, input.options().mayChange());
         if (work.rows() > 0) {
             layout.add(1, Panel.of("In progress", work::draw)).rows(work.rows());
         }
@@ -88,7 +90,7 @@ final class Overview implements View<NodeItem> {
                 .rows(2, EVENT_ROWS);
     }
 
-    private static TextBlock inProgress(Canvas canvas, DashboardState state) {
+    private static TextBlock inProgress(Canvas canvas, DashboardState state, boolean mayChange) {
         TextBlock block = new TextBlock();
         for (NodeItem node : NodeItem.all(state)) {
             NodeView.Transfer transfer = node.view().transfer();
@@ -97,7 +99,9 @@ final class Overview implements View<NodeItem> {
                 block.wrap(
                         canvas,
                         "",
-                        node.name() + " receives a snapshot: " + node.transfer() + vote,
+                        node.name() + " receives a snapshot"
+                                + (hasHistory(node.cluster()) ? " and the history: " : ": ")
+                                + node.transfer() + vote,
                         CellStyle.PLAIN);
                 block.add(Sparkline.meter(
                         canvas,
@@ -105,6 +109,16 @@ final class Overview implements View<NodeItem> {
                         canvas.columns(),
                         CellStyle.GOOD));
             }
+        }
+        for (JoinerView joiner : state.polled() == null
+                ? List.<JoinerView>of()
+                : JoinerView.newcomers(state.polled())) {
+            block.wrap(
+                    canvas,
+                    "",
+                    joiner.id() + " at " + joiner.address() + " waits to join"
+                            + (mayChange ? "; press A to add it" : ""),
+                    CellStyle.STRONG);
         }
         if (state.polled() != null && state.polled().joint()) {
             block.wrap(
@@ -114,5 +128,11 @@ final class Overview implements View<NodeItem> {
                     CellStyle.PLAIN);
         }
         return block;
+    }
+
+    private static boolean hasHistory(ClusterView cluster) {
+        NodeView leader = cluster.leaderNode();
+        Status status = leader == null ? null : leader.status();
+        return status != null && status.getCoordination().getHistoryBytes() > 0;
     }
 }

@@ -2,7 +2,6 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
@@ -10,6 +9,7 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 
+import java.util.Comparator;
 import java.util.List;
 
 /** The dashboard's Speed view: the cluster's throughput and latency, and each node's disk. */
@@ -34,16 +34,18 @@ final class SpeedView implements View<NodeItem> {
         charts.add(layout, 1, List.of(Series.WRITE_LATENCY, Series.READ_LATENCY));
         layout.add(0, table(layout.inside(), input))
                 .rows(1 + input.state().nodes().size());
-        int count = Math.min(input.items().size(), layout.inside().columns() / MIN_CHART_WIDTH);
-        int first = Grid.first(input.items().size(), input.selected(), count);
+        // The charts that fit are those of the leader, the selected node, and then the others.
+        List<NodeItem> nodes = input.items();
+        Comparator<NodeItem> byInterest = Comparator.comparing(
+                node -> node.isLeader() ? 0 : nodes.indexOf(node) == input.selected() ? 1 : 2);
+        List<NodeItem> charted = nodes.stream()
+                .sorted(byInterest)
+                .limit(layout.inside().columns() / MIN_CHART_WIDTH)
+                .toList();
         charts.add(
                 layout,
                 3,
-                input.items().stream()
-                        .skip(first)
-                        .limit(count)
-                        .map(Series::fsyncs)
-                        .toList());
+                nodes.stream().filter(charted::contains).map(Series::fsyncs).toList());
     }
 
     private static Panel table(Canvas canvas, ViewInput<NodeItem> input) {

@@ -156,6 +156,9 @@ public final class EventText {
     public static String configurationChange(@Nullable NodeEvent before, NodeEvent e) {
         List<String> voters = sorted(e, "voters");
         List<String> learners = sorted(e, "learners");
+        if (e.raisedLevel() != null) {
+            return "raised the feature level to " + e.raisedLevel();
+        }
         if (before == null) {
             return "changed the configuration: " + configuration(e);
         }
@@ -277,6 +280,9 @@ public final class EventText {
     }
 
     private static String configuration(NodeEvent e) {
+        if (e.raisedLevel() != null) {
+            return "feature level raised to " + e.raisedLevel();
+        }
         int leaving = e.leaving().size();
         return "voters " + field(e, "voters")
                 + (leaving == 0

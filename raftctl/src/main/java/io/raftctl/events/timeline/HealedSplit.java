@@ -116,7 +116,7 @@ public record HealedSplit(
                                 && followers.isEmpty());
     }
 
-    /** Returns text such as "n1 stepped down, n1 and n2 dropped 91 entries". */
+    /** Returns text such as "n1 stepped down, n1 and n2 dropped 91 uncommitted entries". */
     public String detail() {
         if (!followers.isEmpty()) {
             List<String> nodes =
@@ -139,6 +139,6 @@ public record HealedSplit(
                 repairs.stream().map(NodeEvent::node).distinct().sorted().toList();
         return (nodes.size() == 1 ? "and" : Phrases.and(nodes)) + " dropped "
                 + (counts.size() > 1 ? "up to " : "") + counts.last()
-                + (counts.last() == 1 ? " entry" : " entries");
+                + (counts.last() == 1 ? " uncommitted entry" : " uncommitted entries");
     }
 }

@@ -212,6 +212,12 @@ public record NodeEvent(
         return numberOr("from", 0);
     }
 
+    /** Returns the feature level to which a {@code config_changed} event has raised the cluster. */
+    @Nullable
+    Long raisedLevel() {
+        return number("raisedFeatureLevel");
+    }
+
     /** Returns the number of entries in a {@code log_truncated} event. */
     long dropped() {
         return numberOr("to", 0) - firstDropped() + 1;

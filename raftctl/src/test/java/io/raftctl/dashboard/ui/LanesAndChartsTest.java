@@ -127,7 +127,7 @@ class LanesAndChartsTest {
         screen.on(cluster.event("n2", "log_truncated", 3, "from", 10, "to", 100).poll());
         for (String view : List.of("1", "5")) {
             assertThat(screen.type(view).text())
-                    .containsPattern("split healed:? +n2 stepped down, and dropped 91 entries")
+                    .containsPattern("split healed:? +n2 stepped down, and dropped 91 uncommitted")
                     .doesNotContain("index 10 to 100");
         }
     }

@@ -32,9 +32,10 @@ class HealedSplitTest {
         heals();
         assertThat(told()).containsExactly("n1 stepped down");
         journals.event("n1", "log_truncated", 2, "from", 10, "to", 100);
-        assertThat(told()).containsExactly("n1 stepped down, and dropped 91 entries");
+        assertThat(told()).containsExactly("n1 stepped down, and dropped 91 uncommitted entries");
         journals.event("n4", "log_truncated", 2, "from", 10, "to", 99);
-        assertThat(told()).containsExactly("n1 stepped down, n1 and n4 dropped up to 91 entries");
+        assertThat(told())
+                .containsExactly("n1 stepped down, n1 and n4 dropped up to 91 uncommitted entries");
     }
 
     @Test

@@ -79,6 +79,15 @@ final class EventFields {
         return fields.event;
     }
 
+    /**
+     * Converts a change of the configuration, which had {@code levelBefore} as its feature level.
+     */
+    static JournalEvent.Builder of(Event.ConfigurationChanged e, int levelBefore) {
+        return new EventFields(EventType.CONFIG_CHANGED, e.term())
+                .configuration(e, levelBefore)
+                .event;
+    }
+
     private static EventFields vote(
             boolean preVote, long term, ReplicaId candidate, ReplicaId voter, VoteReason reason) {
         return new EventFields(preVote ? EventType.PREVOTE : EventType.VOTE, term)
@@ -159,8 +168,6 @@ final class EventFields {
                     .put("member", e.node())
                     .put("action", e.action())
                     .put("reason", e.reason());
-        } else if (source instanceof Event.ConfigurationChanged e) {
-            return new EventFields(EventType.CONFIG_CHANGED, e.term()).configuration(e);
         }
         throw new IllegalArgumentException("no name for " + source);
     }
@@ -183,7 +190,7 @@ final class EventFields {
                 .put("gone", result.hearing().gone());
     }
 
-    private EventFields configuration(Event.ConfigurationChanged e) {
+    private EventFields configuration(Event.ConfigurationChanged e, int levelBefore) {
         Configuration c = e.configuration();
         List<Member> learners =
                 c.members().stream().filter(m -> !c.isVoter(m.replica())).toList();
@@ -192,7 +199,10 @@ final class EventFields {
                 .put("voters", names(replicas(c.current().voters())))
                 .put("leaving", leaving(c))
                 .put("learners", names(replicas(learners)))
-                .put("leaseMs", c.lease() == null ? null : c.lease().durationMs());
+                .put("leaseMs", c.lease() == null ? null : c.lease().durationMs())
+                .put(
+                        "raisedFeatureLevel",
+                        c.featureLevel() > levelBefore ? (Long) (long) c.featureLevel() : null);
     }
 
     /**

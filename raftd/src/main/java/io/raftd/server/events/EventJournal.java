@@ -55,6 +55,9 @@ public final class EventJournal implements Consumer<Event> {
     /** Whether the last write failed. Only the writer thread uses this field. */
     private boolean failing;
 
+    /** The level of the last configuration, or more than any while there was none. */
+    private int featureLevel = Integer.MAX_VALUE;
+
     /**
      * Creates an event journal.
      *
@@ -79,7 +82,10 @@ public final class EventJournal implements Consumer<Event> {
     @Override
     public void accept(Event event) {
         long times = repeats.count(event);
-        if (times > 0) {
+        if (event instanceof Event.ConfigurationChanged changed) {
+            add(EventFields.of(changed, featureLevel));
+            featureLevel = changed.configuration().featureLevel();
+        } else if (times > 0) {
             add(EventFields.of(event, self, times));
         }
     }
@@ -102,6 +108,8 @@ public final class EventJournal implements Consumer<Event> {
      * @param notes the repairs that were made when the data directory was opened
      */
     public void started(NodeStatus now, String version, List<String> notes) {
+        Configuration members = now.membership().configuration();
+        featureLevel = members == null ? featureLevel : members.featureLevel();
         Snapshot snapshot = now.snapshots().newest();
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("version", version);
