@@ -61,7 +61,7 @@ final class ForeignCommands {
         snapshot status             => snapshot inspect
         snapshot ls, snapshots, list-snapshots => snapshot list
         backup                      ?> raftctl snapshot save {FILE}
-        snapshot create             ?> raftctl snapshot save {FILE} | on the nodes: raftctl snapshot take
+        snapshot create ?> raftctl snapshot save {FILE} | on the nodes: raftctl snapshot take
         compaction                  => kv compact
         compact                     ?> raftctl kv compact {REVISION}
         defrag                      ?> raftctl snapshot take --all
@@ -114,7 +114,7 @@ final class ForeignCommands {
         --no-pager                  ?> omit it; raftctl has no pager
         log --grep                  ?> raftctl log show --prefix KEY
         log --disk-usage            => log stats
-        events -p, events --priority ?> raftctl doctor | for some types: raftctl events --type TYPE,...
+        events -p, events --priority ?> raftctl doctor | by type: raftctl events --type TYPE,...
         -r, --reverse               ?> the oldest comes first; --last N shows only the newest
         -d                          => --detach
         """;

@@ -73,8 +73,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 "List the entries of a log",
                 "The oldest entry comes first. The column WHAT says what each entry changes, and"
                         + " LEADER who led its term. On a terminal, long writes are cut to fit."
-                        + " Runs of lease renewals take one line."
-                        + " -o wide cuts and folds nothing, and adds the type, size and time of each entry.",
+                        + " Runs of lease renewals take one line. -o wide cuts and folds nothing,"
+                        + " and adds the type, size and time of each entry.",
                 "The column BY names the caller: its user, the name in its certificate, or the"
                         + " address from which it connected. That needs feature level 4.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",

@@ -42,9 +42,9 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
         syntax.hidden();
         syntax.about("Print node ids for the completion scripts");
         syntax.optionalParameter("KIND")
-                .about(
-                        "which ids to print: 'members', 'voters' or 'learners' asks the"
-                                + " cluster, and 'nodes' lists the playground's nodes, and 'contexts' the contexts")
+                .about("which ids to print: 'members', 'voters' or 'learners' asks the"
+                        + " cluster, 'nodes' lists the playground's nodes, and"
+                        + " 'contexts' the contexts")
                 .takes(String.class, value -> kind = value);
         syntax.option("--within")
                 .label("DURATION")

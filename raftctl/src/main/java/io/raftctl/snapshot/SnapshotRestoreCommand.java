@@ -95,8 +95,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .about("with --data-dir: address of the only voter")
                 .takes(String.class, value -> listen = value);
         SharedOptions.config(syntax)
-                .about(
-                        "a node's configuration, which names the cluster; with --data-dir, it gives --id and --listen")
+                .about("a node's configuration, which names the cluster; with --data-dir, it"
+                        + " gives --id and --listen")
                 .takes(Path.class, value -> config = value);
         syntax.option("--bump-revision")
                 .label("N")

@@ -131,13 +131,14 @@ class LogDecoderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 5, 1", "4, 5, 0", "1, 3, 0"})
-    void saysHowToRecordCallersOnlyIfThatHelps(int level, int supported, int lines) {
+    @CsvSource({"1, 2, 5, 1", "1, 5, 5, 0", "4, 2, 5, 0", "1, 2, 3, 0"})
+    void saysHowToRecordCallersOnlyIfThatHelps(int level, int automatic, int supported, int lines) {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
                         .setStatus(node.status()
                                 .setFeatureLevel(level)
+                                .setAutomaticFeatureLevel(automatic)
                                 .setMaxFeatureLevel(supported))));
         assertThat(cluster.cli().run("log", "show").err().lines())
                 .hasSize(lines)

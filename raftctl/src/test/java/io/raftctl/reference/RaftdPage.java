@@ -96,10 +96,12 @@ final class RaftdPage {
                         + " If it is interrupted before, it stops the node."
                         + " What Java prints later, as in a crash, goes to the log file"
                         + " too, through a shell that ends with the node.")
-                .paragraph(
-                        "`raftd status` and `raftd reload` have the exit codes of the Linux Standard Base."
-                                + " `status` exits with 0 if the node runs, 3 if it does not, 1 if it has also left its `--pid-file`, and 4 if that is unknown."
-                                + " `reload` exits with 0 on success, 6 if the configuration or the TLS files are invalid, 7 if no node runs, 4 if it lacks the permission, and 1 otherwise.")
+                .paragraph("`raftd status` and `raftd reload` have the exit codes of the Linux"
+                        + " Standard Base. `status` exits with 0 if the node runs, 3 if it"
+                        + " does not, 1 if it has also left its `--pid-file`, and 4 if"
+                        + " that is unknown. `reload` exits with 0 on success, 6 if the"
+                        + " configuration or the TLS files are invalid, 7 if no node runs,"
+                        + " 4 if it lacks the permission, and 1 otherwise.")
                 .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
                         + " has locked the data directory. You can therefore stop a node that"
                         + " is still starting. It refuses the file of another"
@@ -115,8 +117,8 @@ final class RaftdPage {
                                 + " node at once.")
                 .item(
                         Roff.bold("SIGHUP"),
-                        "`raftd reload` sends this. The node reloads its TLS files. It also rereads the log level, the"
-                                + " leader priority and"
+                        "`raftd reload` sends this. The node reloads its TLS files. It also"
+                                + " rereads the log level, the leader priority and"
                                 + " the access rules (see `raftd.toml`(5)). To change any"
                                 + " other setting, restart the node.")
                 .item(

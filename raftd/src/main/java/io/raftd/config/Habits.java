@@ -80,7 +80,8 @@ final class Habits {
                 List.of("raftd start, with the same options");
             case "agent", "server", "run" ->
                 List.of(
-                        "raftd start --id ID --listen HOST:PORT --data DIR, with --bootstrap or --join",
+                        "raftd start --id ID --listen HOST:PORT --data DIR, with --bootstrap or"
+                                + " --join",
                         "for a cluster to try out: raftctl playground");
             case "restart" ->
                 List.of(

@@ -204,7 +204,8 @@ class DaemonConfigTest {
             value = {
                 "--no-such-flag | no option '--no-such-flag'",
                 "stray | unexpected argument 'stray'",
-                "--data-dir=/d | no option '--data-dir'; next: --data",
+                "--data-dir=/d | --data is given twice",
+                "--dta=/d | no option '--dta'; next: --data",
                 "raftd.toml | next: --config raftd.toml",
                 "--id | --id needs a value; next: --id NAME",
                 "--id n2 | --id is given twice",

@@ -55,8 +55,9 @@ public final class Main implements Callable<Integer> {
             split = ",",
             paramLabel = "PART",
             defaultValue = "systems,steady,verbs,backup,steps,keys",
-            description =
-                    "compare systems at full load; idle and at a steady load; time the operator's verbs; a backup and an install; the steps of a write; fill large stores")
+            description = "compare systems at full load; idle and at a steady load; time the"
+                    + " operator's verbs; a backup and an install; the steps of a write;"
+                    + " fill large stores")
     private List<Part> parts;
 
     @Option(
