@@ -28,7 +28,7 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
         return next.entry.index() == entry.index() + count
                 && next.entry.term() == entry.term()
                 && Objects.equals(next.committed, committed)
-                && LogEntry.isLeaseUpkeep(next.entry.description());
+                && LeaseUpkeep.matches(next.entry.description());
     }
 
     LogRow extended() {
@@ -87,7 +87,7 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
     private String description() {
         return count == 1
                 ? printable(entry.description())
-                : LogEntry.describeUpkeep(count) + ", to " + (entry.index() + count - 1);
+                : LeaseUpkeep.describe(count) + ", to " + (entry.index() + count - 1);
     }
 
     private String withAddresses() {

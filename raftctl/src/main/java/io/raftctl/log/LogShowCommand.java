@@ -172,7 +172,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                     || span >= MAX_LOOK_BACK
                     || trial.dropped
                     || trial.waiting.size() == count
-                            && !LogEntry.isLeaseUpkeep(
+                            && !LeaseUpkeep.matches(
                                     trial.waiting.element().entry().description())) {
                 return first;
             }
@@ -476,7 +476,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 return;
             }
             endRun();
-            if (folds && LogEntry.isLeaseUpkeep(row.entry().description())) {
+            if (folds && LeaseUpkeep.matches(row.entry().description())) {
                 run = row;
             } else {
                 hold(row);

@@ -75,16 +75,6 @@ public record LogEntry(
         return names.isEmpty() || write != null && names.stream().anyMatch(write::isBy);
     }
 
-    /** Returns whether a {@link #description} is that of a renewal or of a check for expiry. */
-    public static boolean isLeaseUpkeep(String description) {
-        return description.startsWith("renew ") || description.equals("expire overdue leases");
-    }
-
-    /** Describes a run of such entries. */
-    public static String describeUpkeep(long count) {
-        return count + " renewals and expiry checks";
-    }
-
     /** Decodes an entry without regard to the entries before it. */
     static LogEntry of(Entry entry) {
         return of(entry, null, null);

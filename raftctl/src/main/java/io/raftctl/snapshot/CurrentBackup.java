@@ -16,7 +16,6 @@ import io.raftd.files.AtomicFile;
 import io.raftd.files.Sha256;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
-import io.raftd.storage.snapshot.SnapshotReader.Parser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,6 +40,11 @@ final class CurrentBackup {
 
     /** A saved snapshot, and the node that it came from. */
     record Saved(String node, Contents contents) {}
+
+    /** Reads a written file, and throws {@link DamageException} if it is not what was meant. */
+    private interface Check {
+        Contents read(InputStream in) throws IOException;
+    }
 
     CurrentBackup(Globals globals, ClusterProbe probe, TransferDeadline deadline) {
         this.globals = globals;
@@ -128,10 +132,10 @@ final class CurrentBackup {
     }
 
     private static Contents readBack(
-            Globals globals, AtomicFile file, Path target, long bytes, Parser<Contents> check) {
+            Globals globals, AtomicFile file, Path target, long bytes, Check check) {
         try (InputStream in =
                 globals.delayedProgress().reading(target.toString(), bytes, file.readBack())) {
-            return check.parse(in);
+            return check.read(in);
         } catch (DamageException e) {
             throw new NodeAttempts.FinalException(new Failure(
                             ErrorCode.CORRUPT,

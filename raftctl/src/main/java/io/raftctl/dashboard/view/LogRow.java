@@ -4,8 +4,8 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeLog;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.log.LeaseUpkeep;
 import io.raftctl.log.LogTail;
-import io.raftctl.offline.LogEntry;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -127,13 +127,13 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
     }
 
     private boolean isUpkeep() {
-        return state == State.COMMITTED && LogEntry.isLeaseUpkeep(entry.summary());
+        return state == State.COMMITTED && LeaseUpkeep.matches(entry.summary());
     }
 
     String summary() {
         return count == 1
                 ? entry.summary()
-                : LogEntry.describeUpkeep(count) + ", from " + (index - count + 1);
+                : LeaseUpkeep.describe(count) + ", from " + (index - count + 1);
     }
 
     /** Marks the entries on a fork as different, even if only one side's entry was read. */
