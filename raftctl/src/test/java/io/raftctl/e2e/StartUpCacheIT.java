@@ -52,7 +52,8 @@ class StartUpCacheIT {
         Map<String, String> environment = new HashMap<>(daemons.environment());
         environment.put("RAFTCTL_JAVA_OPTS", "-Xlog:class+load:file=" + log + ":none:filecount=0");
         Ended ended = Launchers.raftctl(Launchers.ROOT, environment, List.of(verb.split(" ")));
-        assertThat(ended.exit()).as(ended.err()).isLessThanOrEqualTo(verb.equals("doctor") ? 1 : 0);
+        // The doctor may find a problem with this machine.
+        assertThat(ended.exit()).as(ended.err()).isIn(0, verb.equals("doctor") ? 5 : 0);
         // A class-data archive cannot hold the classes that the JVM generates, such as lambdas.
         return Files.readAllLines(log).stream()
                 .filter(line -> !line.contains("shared objects file") && !line.contains("/0x"))
