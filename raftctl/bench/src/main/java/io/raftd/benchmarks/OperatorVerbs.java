@@ -45,8 +45,8 @@ final class OperatorVerbs {
     }
 
     private void measure(String row, String column, List<String> command) throws IOException {
-        // The doctor ends with 1 if it warns, as it does of nodes that share a host.
-        int worstExit = command.contains("doctor") ? 1 : 0;
+        // The doctor exits with code 5 if it warns, for example of a slow disk.
+        int worstExit = command.contains("doctor") ? 5 : 0;
         List<Double> ms = new ArrayList<>();
         Programs.output(new ProcessBuilder(command), worstExit);
         Duration before = Programs.cpuTimeOfChildren();
