@@ -164,7 +164,7 @@ function __raftd_options
     printf '%s\t%s\n' --max-request 'The size limit for a key plus its value'
     printf '%s\t%s\n' --max-txn-ops 'The most conditions in a transaction, and the most operations in each of its branches'
     printf '%s\t%s\n' --max-state 'The memory limit for keys, values and sessions'
-    printf '%s\t%s\n' --history 'How long to keep changes for watches and for reads at an old revision, as far as there is room'
+    printf '%s\t%s\n' --history 'How long to keep changes for watches and for reads at an old revision, as far as there is space'
     printf '%s\t%s\n' --etcd 'Serve etcd\'s v3 API on the node\'s port'
     printf '%s\t%s\n' --metrics-listen 'Serve /metrics, /livez and /readyz at this address, over plain HTTP'
     printf '%s\t%s\n' --log-level 'One of error, warn, info, debug or trace'

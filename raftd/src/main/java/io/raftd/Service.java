@@ -412,7 +412,7 @@ final class Service {
     private void await(Daemon running, CompletableFuture<Void> step, Runnable then) {
         step.copy().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
             if (late != null && running.isRepairing()) {
-                log.warn("still writing lost files anew; a second signal would leave them lost");
+                log.warn("still rewriting lost files; a second signal would leave them lost");
                 monitors.forEach(NodeMonitor::stopDelayed);
                 await(running, step, then);
                 return;

@@ -72,7 +72,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
                 .withDetails(List.of("clients that remember a revision would miss changes"))
                 .withNext(
                         Step.of("save it: etcdctl snapshot save etcd.db"),
-                        Step.of("start each member anew from: etcdutl snapshot restore etcd.db"
+                        Step.of("restore each member with: etcdutl snapshot restore etcd.db"
                                 + " --bump-revision " + (source.revision() + SPARE_REVISIONS)
                                 + " --mark-compacted --data-dir DIR"));
     }

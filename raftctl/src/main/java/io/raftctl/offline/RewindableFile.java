@@ -86,7 +86,7 @@ public final class RewindableFile implements Closeable {
         return new DirectoryException(
                 ErrorCode.FAILED,
                 "cannot copy " + name + " to " + scratch + ": " + FileProblem.reason(e),
-                "set TMPDIR to a directory with room for a copy");
+                "set TMPDIR to a directory with space for a copy");
     }
 
     /** Returns the open file. The caller must not close it. */

@@ -124,7 +124,7 @@ class LostFilesIT {
         return cluster.get(id)
                 .stderr()
                 .lines()
-                .filter(line -> line.contains("writing the state anew"))
+                .filter(line -> line.contains("rewriting the state"))
                 .count();
     }
 

@@ -110,7 +110,7 @@ final class RaftdPage {
         page.section("SIGNALS")
                 .item(
                         Roff.bold("SIGTERM") + ", " + Roff.bold("SIGINT"),
-                        "The node stops within five seconds, unless it must write lost files anew."
+                        "The node stops within five seconds, unless it must rewrite lost files."
                                 + " If it is the leader, it first"
                                 + " hands leadership to another node. Writes in progress"
                                 + " get a short time to complete. A second signal stops the"

@@ -183,7 +183,7 @@ public enum Setting {
             "The memory limit for keys, values and sessions. A session is the cluster's"
                     + " record of one client's writes. If the members have different"
                     + " limits, the smallest applies. By default, the limit is (Java heap -"
-                    + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
+                    + " 24MiB) * 3/8. The default leaves space in the heap for a second copy"
                     + " of the data, which a node may need while it takes or restores a"
                     + " snapshot. A higher limit is lowered to that."),
     HISTORY(
@@ -192,8 +192,8 @@ public enum Setting {
             "0",
             "720h",
             "How long to keep changes for watches and for reads at an old revision, as far as"
-                    + " there is room. The history may use a quarter of the spare disk space, up to"
-                    + " 8 GiB. The leader's value applies."),
+                    + " there is space. The history may use a quarter of the spare disk space, up"
+                    + " to 8 GiB. The leader's value applies."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",

@@ -122,7 +122,7 @@ public final class StopCommand {
         return isNode
                 ? failure(
                         problem,
-                        "read its messages; if it is writing lost files anew,"
+                        "read its messages; if it is rewriting lost files,"
                                 + " run this command again",
                         "otherwise: kill -KILL " + process.pid())
                 : failure(

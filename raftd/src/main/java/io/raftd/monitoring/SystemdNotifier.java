@@ -119,7 +119,7 @@ public final class SystemdNotifier implements NodeMonitor {
             if (stopDelayed) {
                 socket.send(List.of(
                         "EXTEND_TIMEOUT_USEC=" + EXTENSION_US,
-                        "STATUS=stopping: writing lost files anew"));
+                        "STATUS=stopping: rewriting lost files"));
             } else if (stopping) {
                 socket.send(List.of("STOPPING=1", "STATUS=stopping"));
             } else if (node == null) {

@@ -71,7 +71,7 @@ final class InstallRequests {
                     peer.node() + " leads, so the snapshot would be its own;"
                             + " next: raftctl leader transfer");
         } else if (!raft.diskSpace().blocking().isEmpty()) {
-            refuse(request, Reason.NO_SPACE, "the log has no room; next: raftctl doctor");
+            refuse(request, Reason.NO_SPACE, "the log has no space; next: raftctl doctor");
         } else if (capabilities.isOlder(peer, FORCE_LEVEL)) {
             refuse(
                     request,

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingRequests {
     private static final Refusal MAKING_ROOM =
-            new Refusal(Reason.BUSY, "the leader is making room on its disk");
+            new Refusal(Reason.BUSY, "the leader is freeing space on its disk");
 
     private final Raft raft;
     private final AppliedState machine;

@@ -53,7 +53,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                 id + " has found its snapshot damaged: " + node.getSnapshotDamage();
             case FILES_LOST ->
                 id + " has lost files, and "
-                        + (node.getRepairStuck() ? "cannot write" : "is writing") + " them anew: "
+                        + (node.getRepairStuck() ? "cannot rewrite" : "is rewriting") + " them: "
                         + node.getLostFiles();
             case DIRECTORY_LOST ->
                 id
@@ -139,7 +139,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                 List.of(
                         Step.deed(
                                 Deed.MEND_DISK, "check that disk, and replace it if it fails", id),
-                        Step.note("The alarm ends an hour after the node has a sound snapshot."));
+                        Step.note("The alarm ends an hour after the node has a valid snapshot."));
             case FILES_LOST, DIRECTORY_LOST ->
                 List.of(
                         Step.note("Do not kill " + id + ": it would not start."),

@@ -14,7 +14,7 @@ final class HistoryReach {
                 ? List.of(new Reason(
                         Reason.Code.HISTORY_SHORT,
                         null,
-                        "the history has room for less than a minute of changes;"
+                        "the history has space for less than a minute of changes;"
                                 + " watches and paged reads that fall behind fail"))
                 : List.of();
     }

@@ -44,7 +44,7 @@ public record Reason(Code code, @Nullable String node, String message) {
         RELOAD_FAILED,
         /** A rule in {@code deny} or {@code [roles]} can match no certificate. */
         RULE_MATCHES_NOTHING,
-        /** Changes come so fast that the history has room for less than a minute of them. */
+        /** Changes come so fast that the history has space for less than a minute of them. */
         HISTORY_SHORT,
         /** A node's disk takes seconds for a write, or hangs. */
         DISK_STALLED,

@@ -65,7 +65,7 @@ public record StateSize(long bytes, long limit) {
                         Code.STATE_SIZE,
                         node.getNode(),
                         "the heap of " + node.getNode()
-                                + " has no room for a second copy of the state"));
+                                + " has no space for a second copy of the state"));
             }
         }
         return reasons;

@@ -142,7 +142,7 @@ public final class HistorySnapshot implements AutoCloseable {
                 last = change;
             }
             if (found != changes) {
-                throw new UnreadableChange(start, "the disk had no room for earlier changes");
+                throw new UnreadableChange(start, "the disk had no space for earlier changes");
             }
         } catch (UnreadableChange e) {
             throw new MissingChanges(

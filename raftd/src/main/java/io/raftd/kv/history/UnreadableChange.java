@@ -27,7 +27,7 @@ final class UnreadableChange extends IOException {
     }
 
     static UnreadableChange leftOut(long position) {
-        UnreadableChange e = new UnreadableChange(position, "a disk had no room for it");
+        UnreadableChange e = new UnreadableChange(position, "a disk had no space for it");
         e.leftOut = true;
         return e;
     }

@@ -80,7 +80,7 @@ public final class ArchiveRequests {
         }
         if (now != null && now.lacksRoom() && (before == null || !before.lacksRoom())) {
             log.warn(Advice.join(
-                    "the archive has room for " + Phrases.size(now.roomBytes())
+                    "the archive has space for " + Phrases.size(now.roomBytes())
                             + ", too little to reach back " + Phrases.duration(now.wantedMs()),
                     (now.diskLimits() ? "free disk space" : "raise --keep-log-size")
                             + ", or lower --keep-log"));

@@ -42,7 +42,7 @@ public final class DiskWarnings {
             log.warn("no disk space left for new entries; next: free some space");
             recordFault("no_space", "no disk space left for new entries");
         } else if (wasFull && !full) {
-            log.info("the disk has room for new entries again");
+            log.info("the disk has space for new entries again");
             journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "no_space"));
         }
         wasFull = full;

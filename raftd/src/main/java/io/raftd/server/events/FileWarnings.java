@@ -35,7 +35,7 @@ public final class FileWarnings implements LostFiles.Listener {
             case REWRITING ->
                 warn(
                         lost.text(),
-                        "writing the state anew from memory",
+                        "rewriting the state from memory",
                         "check the disk, and " + keepAway);
             case STUCK, NEEDS_COMPACTION -> warn(lost.text(), "the next start would fail", doctor);
             case DIRECTORY, MOVED, DENIED ->
