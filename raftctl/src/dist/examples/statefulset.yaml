@@ -1,6 +1,6 @@
 # Three to seven nodes with TLS. Each pod's certificate is in the Secret with the pod's name.
 # To grow, create those Secrets and then scale. To shrink, run `raftctl member remove` and then scale.
-# The section "Kubernetes" of install.md has the commands.
+# The manual's page kubernetes.md has the commands.
 
 # Gives each pod the name at which the other pods reach it.
 apiVersion: v1

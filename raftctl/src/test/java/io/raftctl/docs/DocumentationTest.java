@@ -98,7 +98,7 @@ class DocumentationTest {
                 rows.add(List.of("", step.startsWith(" ") ? step.strip() : "then " + step, ""));
             }
         }
-        assertThat(MarkdownPage.read(Path.of("raftctl/docs/recovery.md")).table("# Recovery"))
-                .containsExactlyElementsOf(rows);
+        MarkdownPage page = MarkdownPage.read(Path.of("raftctl/docs/recovery.md"));
+        assertThat(page.table("# Disaster recovery")).containsExactlyElementsOf(rows);
     }
 }

@@ -22,7 +22,8 @@ class ContainerImageIT {
     void threePodsFormASecuredCluster() throws Exception {
         Bash host = Bash.in(directory);
         ContainerImage image = ContainerImage.build(directory);
-        String commands = PageScript.of("install.md", "Kubernetes").replaceAll(".*kubectl.*", "");
+        String commands =
+                PageScript.of("kubernetes.md", "Start a cluster").replaceAll(".*kubectl.*", "");
         host.run("export PATH=" + image.root()
                 + "/opt/raftd/bin:$PATH RAFTCTL_JAVA_OPTS=-Xshare:auto\n" + commands);
         // Use the owners and modes that Kubernetes gives volumes and secrets if fsGroup is set.

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of the documentation page install.md on three servers with systemd. Each test
+ * Runs the commands of the pages production.md and install.md on servers with systemd. Each test
  * continues with the cluster that the previous test left, so the tests run in a fixed order.
  */
 @Tag("packages")
@@ -80,7 +80,7 @@ class InstalledClusterIT {
             EOF
             raftctl doctor || [ $? = 5 ]
             systemctl reload raftd
-            exec 3<>/dev/tcp/127.0.0.1/9101
+            exec 3<>/dev/tcp/10.0.0.1/9101
             printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3
             grep raftd_build_info <&3""";
 
@@ -135,16 +135,24 @@ class InstalledClusterIT {
 
     @Test
     @Order(1)
-    void twentyCommandsStartThreeSecuredServers() throws Exception {
-        String script = PageScript.of("install.md", "Three servers with TLS");
-        assertThat(script.lines().filter(line -> !line.equals("done")))
-                .hasSizeLessThanOrEqualTo(20);
+    void onePageLeadsToSecuredServersWithAlertsAndARehearsedRestore() throws Exception {
+        Bash prometheus = network.boot(4);
         Bash workstation = network.boot(9);
         workstation.run("apt-get install -y default-jre-headless; mkdir -p raftctl/target");
 
         // Copy prebuilt packages, because the containers cannot reach Maven's repository.
-        workstation.run(script.replaceFirst("^mvn -Pdist .*", "cp -r /dist raftctl/target"));
+        String output = workstation.run(PageScript.of("production.md")
+                .replaceFirst("(?m)^mvn -Pdist .*", "cp -r /dist raftctl/target"));
 
+        assertThat(output).as("the rehearsal").containsPattern("\nhello\nstopped process \\d+");
+        System.out.println(output);
+        n2.run("systemctl stop raftd");
+        prometheus.eventually("promtool query instant http://localhost:9090 ALERTS"
+                + " | grep 'RaftdDown.*10.0.0.2'");
+        prometheus.eventually("promtool query instant http://localhost:9090"
+                + " 'count(raftd_backup_timestamp_seconds > 0)' | grep '=> 2 '");
+        prometheus.run("systemctl stop prometheus");
+        n2.run("systemctl start raftd; raftctl wait healthy");
         assertThat(n3.run("raftctl kv get greeting")).isEqualTo("hello");
         assertThat(n3.as("guest").run("raftctl kv get greeting || echo exit $?"))
                 .endsWith("exit 8");
@@ -154,7 +162,6 @@ class InstalledClusterIT {
     @Test
     @Order(2)
     void upgradeLeavesTheRunningNodeWorking() throws Exception {
-        n1.run("sed -i 's/^#metrics/metrics/' /etc/raftd/raftd.toml; systemctl restart raftd");
         String pid = n1.run(PID);
         n1.run(REPACK);
 
@@ -212,7 +219,6 @@ class InstalledClusterIT {
     @Test
     @Order(5)
     void timersBackupRestoresIntoANewCluster() throws Exception {
-        n1.run(PageScript.of("install.md", "Nightly backups"));
         n1.run("""
                 rm /var/backups/raftd/*.snap
                 raftctl kv put greeting nightly
@@ -223,7 +229,7 @@ class InstalledClusterIT {
                 printf '[Timer]\\nRandomizedDelaySec=0' >$_/test.conf
                 systemctl daemon-reload
                 systemctl start raftd-backup.timer""");
-        n1.eventually("cp /var/backups/raftd/*.snap backup.snap");
+        n1.eventually("ls /var/backups/raftd/*.snap");
         for (Bash server : List.of(n1, n2, n3)) {
             server.run("systemctl stop raftd; find /var/lib/raftd -mindepth 1 -delete");
         }
@@ -231,11 +237,17 @@ class InstalledClusterIT {
         n1.run(PageScript.of("install.md", "Restore into a new cluster"));
 
         assertThat(n1.run("raftctl wait leader -q; raftctl kv get greeting")).endsWith("nightly");
+
+        for (Bash server : List.of(n2, n3)) {
+            server.run("systemctl start raftd");
+        }
+        n1.run("raftctl wait voter=n2 voter=n3 healthy --timeout 3m");
     }
 
     @Test
     @Order(6)
     void startOutlastsItsTimeoutWhileALongLogIsRead() throws Exception {
+        n1.run("raftctl member reconfigure n1 --yes");
         n1.run("sed -i '1i snapshot-entries = 100000000' /etc/raftd/raftd.toml");
         n1.run("""
                 systemctl restart raftd
@@ -257,7 +269,9 @@ class InstalledClusterIT {
     @Order(7)
     void startFailsAtOnceButIsRepeatedUntilTheAddressIsUp() throws Exception {
         n3.run("""
-                sed -i '1i metrics-listen = "10.0.1.3:9102"' /etc/raftd/raftd.toml
+                systemctl stop raftd
+                find /var/lib/raftd -mindepth 1 -delete
+                sed -i 's/10.0.0.3:9101/10.0.1.3:9102/' /etc/raftd/raftd.toml
                 ! systemctl restart raftd""");
         assertThat(n3.run("journalctl -u raftd")).contains("cannot listen on 10.0.1.3:9102");
 

@@ -17,14 +17,25 @@ final class PageScript {
 
     private PageScript() {}
 
+    /** Returns all {@code sh} blocks of a page as one script. */
+    static String of(String page) throws IOException {
+        return blocks(read(page));
+    }
+
     /** Returns all {@code sh} blocks of one section, without its subsections, as a script. */
     static String of(String page, String heading) throws IOException {
-        String text = Files.readString(Sources.ROOT.resolve("raftctl/docs").resolve(page));
-        String section = Stream.of(text.split("\n###? ", -1))
+        return blocks(Stream.of(read(page).split("\n###? ", -1))
                 .filter(part -> part.startsWith(heading + "\n"))
                 .findFirst()
-                .orElseThrow();
-        return BLOCK.matcher(section)
+                .orElseThrow());
+    }
+
+    private static String read(String page) throws IOException {
+        return Files.readString(Sources.ROOT.resolve("raftctl/docs").resolve(page));
+    }
+
+    private static String blocks(String text) {
+        return BLOCK.matcher(text)
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

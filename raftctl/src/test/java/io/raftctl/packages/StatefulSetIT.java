@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes the example StatefulSet through the section "Kubernetes" of install.md, under Kubernetes'
- * own controllers, while a client writes.
+ * Takes the example StatefulSet through the page kubernetes.md, under Kubernetes' own controllers,
+ * while a client writes.
  */
 @Tag("packages")
 class StatefulSetIT {
@@ -72,7 +72,7 @@ class StatefulSetIT {
     void keepsItsQuorumAndItsArgumentsForItsWholeLife() throws Exception {
         kubernetes.start(ContainerImage.build(directory));
         machine.run("cp '%s/statefulset.yaml' .".formatted(ContainerImage.EXAMPLES));
-        machine.run(manual("Kubernetes"));
+        machine.run(manual("Start a cluster"));
         // kube-proxy learns of the ready pods a moment later.
         machine.run(CLIENT + "wait healthy");
         writer = kubernetes.background(WRITER, "writer.log");
@@ -91,7 +91,26 @@ class StatefulSetIT {
                 .as("the arguments before and after the update")
                 .hasSize(2)
                 .containsOnly(get("statefulset raftd", "{..args}"));
+
+        backUpAndRestore();
         passed = true;
+    }
+
+    private void backUpAndRestore() throws Exception {
+        machine.run(CLIENT + "kv put greeting saved");
+        machine.run(manual("Back up"));
+        machine.run(CLIENT + "kv put greeting later");
+
+        machine.run(manual("Restore"));
+
+        assertThat(machine.run(CLIENT + "kv get greeting")).isEqualTo("saved");
+
+        machine.run(manual("Start over from a backup"));
+        String get = "kubectl exec raftd-2 -- raftctl kv get greeting";
+        assertThat(refusal(get)).endsWith("exit 7");
+        machine.run(manual("Restore"));
+
+        assertThat(machine.run(get)).isEqualTo("saved");
     }
 
     private void loseVolume() throws Exception {
@@ -247,6 +266,6 @@ class StatefulSetIT {
     }
 
     private static String manual(String heading) throws IOException {
-        return PageScript.of("install.md", heading);
+        return PageScript.of("kubernetes.md", heading);
     }
 }
