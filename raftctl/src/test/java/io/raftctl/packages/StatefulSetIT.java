@@ -98,7 +98,7 @@ class StatefulSetIT {
 
     private void backUpAndRestore() throws Exception {
         machine.run(CLIENT + "kv put greeting saved");
-        machine.run(manual("Back up"));
+        machine.run(manual("Back up") + "mv backup-*.snap backup.snap");
         machine.run(CLIENT + "kv put greeting later");
 
         machine.run(manual("Restore"));
