@@ -247,7 +247,7 @@ class InstalledClusterIT {
     @Test
     @Order(6)
     void startOutlastsItsTimeoutWhileALongLogIsRead() throws Exception {
-        n1.run("raftctl member reconfigure n1 --yes");
+        n1.run("raftctl member reconfigure n1=10.0.0.1:7001 --yes");
         n1.run("sed -i '1i snapshot-entries = 100000000' /etc/raftd/raftd.toml");
         n1.run("""
                 systemctl restart raftd
