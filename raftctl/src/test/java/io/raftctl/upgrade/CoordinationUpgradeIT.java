@@ -58,7 +58,7 @@ class CoordinationUpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4})
+    @ValueSource(ints = {2, 3, 4, 5})
     void locksStayExclusiveAndWatchesMissNothing(int level) throws Exception {
         Release earlier = Release.ofLevel(level);
         daemons.bootstrap(NODES.size(), node -> node.use(earlier.checkout()));

@@ -33,7 +33,7 @@ class HistoryUpgradeIT {
     private final List<Long> revisions = new ArrayList<>();
 
     @ParameterizedTest
-    @ValueSource(ints = 4)
+    @ValueSource(ints = {4, 5})
     void eachReleaseReadsWhatTheOtherWrote(int level) {
         Release earlier = Release.ofLevel(level);
         daemons.bootstrap(1, node -> node.use(earlier.checkout()));

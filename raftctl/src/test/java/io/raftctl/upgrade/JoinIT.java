@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 class JoinIT {
     private static final int REMOVED = 68;
-    private static final Release LAST = Release.ofLevel(4);
+    private static final Release LAST = Release.ofLevel(5);
 
     /** Slightly more entries than the log retains after compaction. */
     private static final int MORE_THAN_KEPT = 11_000;

@@ -29,7 +29,7 @@ class LargeBackupIT {
     Path temp;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
+    @ValueSource(ints = {1, 2, 3, 4, 5})
     void readsWhatTheReleaseOfALevelWrote(int level) throws IOException, InterruptedException {
         daemons.bootstrap(1, node -> {
             node.use(Release.ofLevel(level).checkout());

@@ -77,7 +77,7 @@ class ReleasedStoreTest {
 
     @Tag("upgrade")
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4})
+    @ValueSource(ints = {2, 3, 4, 5})
     void agreesWithReleasedClasses(int level) throws Exception {
         Path built = Releases.ofLevel(level);
         URL[] classes = {
@@ -254,11 +254,9 @@ class ReleasedStoreTest {
                 return events;
             }
             if (level >= 4) {
-                Class<?> quota = store.getClass().getClassLoader().loadClass(Quota.class.getName());
+                Class<?> quota = store.getClass().getClassLoader().loadClass("io.raftd.work.Quota");
                 Object unlimited = quota.getConstructor(long.class).newInstance(Long.MAX_VALUE);
-                Object cursor = reader.getClass()
-                        .getMethod("changes", long.class, long.class)
-                        .invoke(reader, first, 0);
+                Object cursor = changes(reader, first);
                 Method advance = cursor.getClass().getMethod("advance", quota);
                 while ((Boolean) advance.invoke(cursor, unlimited)) {
                     events.add(call(cursor, "change"));
@@ -274,6 +272,17 @@ class ReleasedStoreTest {
                 }
             }
             return events;
+        }
+
+        private Object changes(Object reader, long first) throws ReflectiveOperationException {
+            Class<?> type = reader.getClass();
+            if (level == 4) {
+                return type.getMethod("changes", long.class, long.class).invoke(reader, first, 0);
+            }
+            Class<?> range = type.getClassLoader().loadClass("io.raftd.keys.KeyRange");
+            Object all = range.getMethod("prefix", byte[].class).invoke(null, (Object) new byte[0]);
+            return type.getMethod("changes", long.class, long.class, range)
+                    .invoke(reader, first, 0, all);
         }
     }
 }
