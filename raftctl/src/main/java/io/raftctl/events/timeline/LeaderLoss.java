@@ -67,7 +67,7 @@ final class LeaderLoss {
 
         if (next != null) {
             former.events()
-                    .all(LeaderLoss::findsLeader)
+                    .all(e -> findsLeader(e) && isWitness(e.node()))
                     .forEach(e -> readMeasurement(e.node(), next));
         }
         dateMs = date();
@@ -75,6 +75,11 @@ final class LeaderLoss {
 
     private static boolean findsLeader(NodeEvent e) {
         return e.is(EventType.LEADER_CHANGED) && e.leader() != null;
+    }
+
+    /** A learner is no witness. No quorum waits for it, so its messages may be long delayed. */
+    private boolean isWitness(String node) {
+        return voters.contains(node) || node.equals(former.leader());
     }
 
     private void readMeasurement(String node, Election election) {
@@ -159,7 +164,8 @@ final class LeaderLoss {
 
     /**
      * Returns the shortest time that a node had no leader. Returns null if none took part in the
-     * election, or if the leader is known to have gone on without them.
+     * election, or if the leader is known to have gone on without them. The same holds if the
+     * leader won again, and its journal does not tell for how long it had gone on.
      */
     private @Nullable Long measuredMs(Election election) {
         if (Collections.disjoint(measured.keySet(), election.votes())) {
@@ -170,7 +176,8 @@ final class LeaderLoss {
         boolean outlived = !measured.containsKey(former.leader())
                 && (silentAt(Long.MAX_VALUE).containsAll(measured.keySet())
                         || ledMs > election.timeMs() - ms + Outage.SHORTEST_MS);
-        return outlived ? null : (Long) ms;
+        boolean reelectedUnseen = end == null && election.leader().equals(former.leader());
+        return outlived || reelectedUnseen ? null : (Long) ms;
     }
 
     /**

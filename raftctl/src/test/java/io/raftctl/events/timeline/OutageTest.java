@@ -338,6 +338,26 @@ class OutageTest {
     }
 
     @Test
+    void learnerThatStillReceivesOldEntriesShortensNoOutage() {
+        journals.follows("n4", "n1", 1).silence("n3", 1, "n1", 1000).pause(11_000);
+        elect("n3", "n2");
+        journals.measures("n3", "n3", 2, 12_000).measures("n4", "n3", 2, 5000);
+        assertThat(lengths(journals.of("n2", "n3", "n4"))).containsExactly("12 s");
+    }
+
+    @Test
+    void lengthIsUnknownWithoutTheJournalOfALeaderThatWonAgain() {
+        journals.silence("n3", 1, "n1", 1000).pause(300_000).event("n2", "started", 1);
+        stepsDown().pause(12_000);
+        elect("n1", "n3");
+        journals.measures("n1", "n1", 2, 12_000)
+                .measures("n3", "n1", 2, 313_000)
+                .learns("n3", "n1", 2, 0, "votes", List.of("n1", "n3"));
+        assertThat(lengths(journals.all())).containsExactly("12 s");
+        assertThat(lengths(journals.of("n2", "n3"))).containsExactly("unknown");
+    }
+
+    @Test
     void removalOfTheLeaderDatesAnOutageThatNobodyMeasured() {
         journals.event("n2", "config_changed", 1, "index", 9, "voters", List.of("n2"))
                 .pause(20_000)
