@@ -153,7 +153,8 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         if (node.isDiskHung()) {
             faults.add(List.of("DISK_STALLED"));
         }
-        if (node.files().space().isFull()) {
+        // A node cannot measure a hung disk, but must still report what it had found before.
+        if (node.isDiskHung() ? truth.isLogFull(node) : node.files().space().isFull()) {
             faults.add(NO_SPACE);
         }
         if (!node.address().equals(member.address())) {
