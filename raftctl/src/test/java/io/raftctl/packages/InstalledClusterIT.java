@@ -141,8 +141,10 @@ class InstalledClusterIT {
         workstation.run("apt-get install -y default-jre-headless; mkdir -p raftctl/target");
 
         // Copy prebuilt packages, because the containers cannot reach Maven's repository.
-        String output = workstation.run(PageScript.of("production.md")
-                .replaceFirst("(?m)^mvn -Pdist .*", "cp -r /dist raftctl/target"));
+        String page = PageScript.of("production.md")
+                .replaceFirst("(?m)^mvn -Pdist .*", "cp -r /dist raftctl/target");
+        // The README's tour leaves this variable behind.
+        String output = workstation.run("export RAFTCTL_ENDPOINTS=127.0.0.1:7001\n" + page);
 
         assertThat(output).as("the rehearsal").containsPattern("\nhello\nstopped process \\d+");
         System.out.println(output);
@@ -233,9 +235,11 @@ class InstalledClusterIT {
         for (Bash server : List.of(n1, n2, n3)) {
             server.run("systemctl stop raftd; find /var/lib/raftd -mindepth 1 -delete");
         }
+        n1.run("systemctl disable --now raftd-backup.timer");
 
         n1.run(PageScript.of("install.md", "Restore into a new cluster"));
 
+        assertThat(n1.run("systemctl is-enabled raftd-backup.timer")).isEqualTo("enabled");
         assertThat(n1.run("raftctl wait leader -q; raftctl kv get greeting")).endsWith("nightly");
 
         for (Bash server : List.of(n2, n3)) {
