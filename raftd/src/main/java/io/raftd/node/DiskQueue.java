@@ -181,7 +181,12 @@ final class DiskQueue {
         if (!busy && (checkWanted || recheck)) {
             checkWanted = false;
             checking = true;
-            attempt(true, () -> {}, () -> () -> {});
+            // A check is the last job before a stop. Queued writes may hold the committed entry.
+            Runnable report = writes.isEmpty() && isUsable() ? reportCommitted() : () -> {};
+            attempt(true, () -> {}, () -> {
+                report.run();
+                return () -> {};
+            });
         }
         if (busy
                 || !isUsable()

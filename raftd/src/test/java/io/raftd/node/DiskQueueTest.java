@@ -64,6 +64,29 @@ class DiskQueueTest {
         assertThat(ports.segmentStarts).hasSize(13);
     }
 
+    @Test
+    void checkReportsTheCommittedEntry() {
+        disk.committed(ENTRY);
+        disk.check();
+        disk.start();
+        ports.runJobs();
+        assertThat(ports.storageCalls).contains("committed");
+    }
+
+    /** After a crash, a hint beyond the end of the log would look like lost data. */
+    @Test
+    void checkDoesNotReportAnEntryThatHasYetToBeWritten() {
+        disk.write(new Write(1, null, null, List.of(ENTRY)));
+        disk.committed(ENTRY);
+        disk.check();
+        for (int job = 0; job < 2; job++) {
+            disk.start();
+            ports.runJobs();
+            ports.deliverResults();
+        }
+        assertThat(ports.storageCalls).containsExactly("persist", "committed");
+    }
+
     /** If a write or a compaction ran first, it could remove the entries that the read asks for. */
     @Test
     void readsRunBeforeWritesAndCompaction() {
