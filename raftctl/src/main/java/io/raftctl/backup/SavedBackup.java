@@ -98,7 +98,7 @@ public record SavedBackup(
         List<SavedBackup> all = in(directory, globals.delayedProgress());
         for (SavedBackup backup : all) {
             if (backup.contents == null) {
-                globals.say(backup.error + "; it does not count as a backup");
+                globals.warn(backup.error + "; it does not count as a backup");
             } else {
                 newest.merge(
                         backup.contents.clusterId(),

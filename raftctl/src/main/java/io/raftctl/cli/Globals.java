@@ -72,7 +72,7 @@ public final class Globals {
                 .takes(OutputFormat.class, OptionValues::format, as -> format = as);
         confirmation.describe(syntax);
         syntax.option("-q", "--quiet")
-                .about("print no progress or messages, only errors")
+                .about("print only results, warnings and errors")
                 .inherited()
                 .flag(on -> quiet = on);
         syntax.option("--timeout")
@@ -229,9 +229,14 @@ public final class Globals {
     /** Prints an informational message to standard error, unless {@code --quiet} is set. */
     public void say(String message) {
         if (!quiet) {
-            clearProgress();
-            console.err().println(TerminalText.escape(message));
+            warn(message);
         }
+    }
+
+    /** Prints that something is left out, damaged or unprotected, even with {@code --quiet}. */
+    public void warn(String message) {
+        clearProgress();
+        console.err().println(TerminalText.escape(message));
     }
 
     /** Suggests a command that the user may have meant, unless the output is JSON. */

@@ -64,7 +64,7 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
                                 .put("unchanged", unchanged));
         if (old != null && old.production() && !production) {
             globals()
-                    .say("warning: " + name
+                    .warn("warning: " + name
                             + " is no longer marked as production; --production keeps that");
         }
         if (!file.current().equals(name)) {

@@ -53,7 +53,7 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             ExportReport report = new EtcdExport(globals, new RaftdSource(client, range), target)
                     .run(prefix.isEmpty(), dryRun);
             globals.output().print(report);
-            report.notes().forEach(globals::say);
+            report.notes().forEach(globals::warn);
             return 0;
         } catch (Failure e) {
             throw e.checking("that --from names raftd's nodes");

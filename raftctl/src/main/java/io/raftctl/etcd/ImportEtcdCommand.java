@@ -77,7 +77,10 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         try {
             ImportReport report = file == null ? fromEtcd() : fromFile(file);
             globals().output().print(report);
-            report.notes(globals().format().isJson()).forEach(globals()::say);
+            if (!globals().format().isJson()) {
+                report.whyUnchanged().forEach(globals()::say);
+            }
+            report.notes().forEach(globals()::warn);
             return 0;
         } catch (Failure e) {
             throw e.checking("that --to names raftd's nodes");
@@ -124,12 +127,12 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             EtcdSnapshot snapshot = read(input.name(), opened.channel());
             if (!snapshot.hasChecksum()) {
                 globals()
-                        .say("warning: " + input.name() + " has no checksum, and after a crash"
+                        .warn("warning: " + input.name() + " has no checksum, and after a crash"
                                 + " of etcd it may lack the last writes");
             }
             if (snapshot.lacksMetaPage()) {
                 globals()
-                        .say("warning: one of the two meta pages of " + input.name()
+                        .warn("warning: one of the two meta pages of " + input.name()
                                 + " is damaged; the other has revision " + snapshot.revision());
             }
             return fromSnapshot(snapshot, snapshot, client, target, readiness(target));

@@ -59,12 +59,14 @@ record ImportReport(
         }
     }
 
+    /** Returns why a merge has written nothing, or no lines. */
+    List<String> whyUnchanged() {
+        return !dryRun && written == 0 && !method.exact ? comparison.lines() : List.of();
+    }
+
     /** Returns the notes and warnings that the command prints to standard error. */
-    List<String> notes(boolean json) {
+    List<String> notes() {
         List<String> notes = new ArrayList<>();
-        if (!json && !dryRun && written == 0 && !method.exact) {
-            notes.addAll(comparison.lines());
-        }
         if (comparison.expired.count() > 0) {
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }

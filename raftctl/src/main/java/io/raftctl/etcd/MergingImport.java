@@ -38,7 +38,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                 }
                 // etcd may have gone during the question. That must fail before the first change.
                 source.latestRevision();
-                usersLeftOut.forEach(globals::say);
+                usersLeftOut.forEach(globals::warn);
                 comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
                 if (checked < source.revision()) {
                     notes.addAll(raiseRevision(checked));

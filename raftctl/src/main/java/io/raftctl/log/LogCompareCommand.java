@@ -91,7 +91,7 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
             if (status == null) {
                 globals().say(node.name() + " is unreachable: " + node.error());
             } else if (node.isDamaged()) {
-                globals().say(node.name() + " is damaged, and is left out: " + status.getDamage());
+                globals().warn(node.name() + " is damaged, and is left out: " + status.getDamage());
             } else if (view.clusterId() == null
                     || status.getCluster().equals(Uuids.bytes(view.clusterId()))) {
                 running.add(node.name());

@@ -68,10 +68,10 @@ final class OnlineRestore {
                             plan.consequences().toArray(String[]::new));
             long revision = restore(probe, plan, mayHaveWatches(view));
             if (plan.jumpTo() != null && !globals.format().isJson()) {
-                globals.say(RestoreDocument.BUMP_WARNING);
+                globals.warn(RestoreDocument.BUMP_WARNING);
             }
             globals.invocation().changed();
-            plan.accounts().lines().forEach(globals::say);
+            plan.accounts().lines().forEach(globals::warn);
             return new RestoreDocument(
                     plan.file(),
                     source,
@@ -176,9 +176,9 @@ final class OnlineRestore {
                 meter.show(sent[0], source.bytes());
             });
             if (plan.jumpTo() != null && !steps.advance(plan.jumpTo())) {
-                globals.say("warning: revisions and lock tokens may repeat, because they cannot"
+                globals.warn("warning: revisions and lock tokens may repeat, because they cannot"
                         + " jump below feature level " + RestoreStep.IMPORT_LEVEL);
-                globals.say(
+                globals.warn(
                         "  next: raise the level and restore again, or restore with --data-dir");
             }
         } catch (RuntimeException e) {

@@ -54,18 +54,18 @@ record PastBackup(
             });
             save(() -> PastState.replay(globals, source, source.cluster(), index));
             if (index == reach.getLastIndex() && damage != null) {
-                globals.say(damage.getMessage() + "; the backup has only the intact part");
+                globals.warn(damage.getMessage() + "; the backup has only the intact part");
             }
             if (index == reach.getLastIndex()) {
-                sayLeftOut(globals, source.node(), index, index + source.unconfirmedEntries());
+                warnOfLeftOut(globals, source.node(), index, index + source.unconfirmedEntries());
             }
         }
     }
 
     /** Names the entries between a backup's index and the end of the longest log, if any. */
-    static void sayLeftOut(Globals globals, String node, long index, long lastIndex) {
+    static void warnOfLeftOut(Globals globals, String node, long index, long lastIndex) {
         if (lastIndex > index) {
-            globals.say("Left out: "
+            globals.warn("Left out: "
                     + Phrases.count(lastIndex - index, "later entry", "later entries") + " that "
                     + node + " does not know to be committed (index " + (index + 1)
                     + (lastIndex > index + 1 ? " to " + lastIndex : "") + ")");

@@ -76,7 +76,7 @@ final class PrefixRestore {
     void run(boolean dryRun) {
         Comparison plan = new Comparison(changes -> {}).run();
         if (plan.changes() == 0) {
-            plan.leftOut().forEach(globals::say);
+            plan.leftOut().forEach(globals::warn);
             globals.output().print("unchanged", json -> json(json, plan, dryRun));
             return;
         }
@@ -85,7 +85,7 @@ final class PrefixRestore {
                 consequences(plan));
         if (change.confirmOrPrint(globals, dryRun, json -> json(json, plan, true))) {
             Comparison done = restore(plan);
-            done.leftOut().forEach(globals::say);
+            done.leftOut().forEach(globals::warn);
             globals.output()
                     .print(
                             "Restored " + Phrases.count(done.restored - done.shadowed, "key")

@@ -264,7 +264,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))
                 .max(Comparator.comparingLong(Status::getLastIndex))
-                .ifPresent(longest -> PastBackup.sayLeftOut(
+                .ifPresent(longest -> PastBackup.warnOfLeftOut(
                         globals(), saved.node(), saved.contents().index(), longest.getLastIndex()));
     }
 

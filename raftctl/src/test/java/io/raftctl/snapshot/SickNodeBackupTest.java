@@ -173,7 +173,7 @@ class SickNodeBackupTest {
     void aBackupWithoutAQuorumNamesTheEntriesThatItLeavesOut() {
         assertThat(saved("~ --stale")).doesNotContain("Left out");
         n2Reports(status -> status.setLastIndex(123));
-        assertThat(saved("~ --stale --overwrite"))
+        assertThat(saved("~ --stale --overwrite --quiet"))
                 .containsPattern("Left out: 3 later entries that n. .*\\(index 121 to 123\\)");
     }
 }
