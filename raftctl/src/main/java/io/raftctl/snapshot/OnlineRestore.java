@@ -68,7 +68,7 @@ final class OnlineRestore {
                             plan.consequences().toArray(String[]::new));
             long revision = restore(probe, plan, mayHaveWatches(view));
             if (plan.jumpTo() != null && !globals.format().isJson()) {
-                globals.warn(RestoreDocument.BUMP_WARNING);
+                globals.say(RestoreDocument.BUMP_WARNING);
             }
             globals.invocation().changed();
             plan.accounts().lines().forEach(globals::warn);
