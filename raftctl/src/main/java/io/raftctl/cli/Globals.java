@@ -233,10 +233,15 @@ public final class Globals {
         }
     }
 
-    /** Prints that something is left out, damaged or unprotected, even with {@code --quiet}. */
+    /**
+     * Prints that something is left out, damaged or unprotected. {@code --quiet} hides that only
+     * with JSON, because scripts then parse the whole of standard error as the error.
+     */
     public void warn(String message) {
-        clearProgress();
-        console.err().println(TerminalText.escape(message));
+        if (!quiet || !format().isJson()) {
+            clearProgress();
+            console.err().println(TerminalText.escape(message));
+        }
     }
 
     /** Suggests a command that the user may have meant, unless the output is JSON. */

@@ -52,23 +52,13 @@ record PastBackup(
                     return source.times(1, progress::show);
                 }
             });
-            save(() -> PastState.replay(globals, source, source.cluster(), index));
+            long later = index == reach.getLastIndex() ? source.unconfirmedEntries() : 0;
+            LeftOut leftOut = new LeftOut(source.node(), index, later);
+            save(() -> PastState.replay(globals, source, source.cluster(), index), leftOut);
             if (index == reach.getLastIndex() && damage != null) {
                 globals.warn(damage.getMessage() + "; the backup has only the intact part");
             }
-            if (index == reach.getLastIndex()) {
-                warnOfLeftOut(globals, source.node(), index, index + source.unconfirmedEntries());
-            }
-        }
-    }
-
-    /** Names the entries between a backup's index and the end of the longest log, if any. */
-    static void warnOfLeftOut(Globals globals, String node, long index, long lastIndex) {
-        if (lastIndex > index) {
-            globals.warn("Left out: "
-                    + Phrases.count(lastIndex - index, "later entry", "later entries") + " that "
-                    + node + " does not know to be committed (index " + (index + 1)
-                    + (lastIndex > index + 1 ? " to " + lastIndex : "") + ")");
+            leftOut.warn(globals);
         }
     }
 
@@ -92,7 +82,7 @@ record PastBackup(
             }
         });
         deadline.recordProgress();
-        save(() -> PastState.at(globals, probe, log, index, deadline));
+        save(() -> PastState.at(globals, probe, log, index, deadline), LeftOut.NONE);
     }
 
     /** Waits until one of the nodes has the entry at index {@code commit}. */
@@ -112,15 +102,15 @@ record PastBackup(
         }
     }
 
-    private void save(Supplier<Replay> replay) {
+    private void save(Supplier<Replay> replay, LeftOut leftOut) {
         try {
-            write(replay.get());
+            write(replay.get(), leftOut);
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();
         }
     }
 
-    private void write(Replay replay) {
+    private void write(Replay replay, LeftOut leftOut) {
         if (target == null) {
             Replay.Written written = writeTo(replay, globals.output()::write);
             globals.output().flush();
@@ -137,7 +127,7 @@ record PastBackup(
                     .print(
                             "Saved " + name + ": " + Phrases.size(written.bytes()) + ", "
                                     + Phrases.count(contents.keys(), "key") + asOf(written),
-                            new SnapshotDocument(name.toString(), contents)::json);
+                            leftOut.json(new SnapshotDocument(name.toString(), contents)));
         }
     }
 

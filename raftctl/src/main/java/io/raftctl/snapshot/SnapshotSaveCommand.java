@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -208,9 +207,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 return 0;
             }
             CurrentBackup.Saved saved = backup.save(names, minIndex, target);
-            if (stale) {
-                sayWhatIsLeftOut(view, saved);
-            }
+            LeftOut leftOut = stale ? leftOut(view, saved) : LeftOut.NONE;
+            leftOut.warn(globals());
             SnapshotDocument document = new SnapshotDocument(file.toString(), saved.contents());
             if (target == null) {
                 globals().say("Saved to stdout: " + document.summary());
@@ -218,7 +216,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 globals().invocation().changed();
                 globals()
                         .output()
-                        .print("Saved " + file + ": " + document.summary(), document::json);
+                        .print("Saved " + file + ": " + document.summary(), leftOut.json(document));
             }
             return 0;
         }
@@ -259,13 +257,14 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Says which entries the reachable nodes had stored beyond a backup without a quorum. */
-    private void sayWhatIsLeftOut(ClusterView view, CurrentBackup.Saved saved) {
-        view.members().stream()
+    /** Returns the entries that the reachable nodes had stored beyond a backup without a quorum. */
+    private static LeftOut leftOut(ClusterView view, CurrentBackup.Saved saved) {
+        long index = saved.contents().index();
+        long last = view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))
-                .max(Comparator.comparingLong(Status::getLastIndex))
-                .ifPresent(longest -> PastBackup.warnOfLeftOut(
-                        globals(), saved.node(), saved.contents().index(), longest.getLastIndex()));
+                .mapToLong(Status::getLastIndex)
+                .reduce(index, Math::max);
+        return new LeftOut(saved.node(), index, last - index);
     }
 
     /**

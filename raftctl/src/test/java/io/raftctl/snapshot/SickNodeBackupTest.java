@@ -175,5 +175,8 @@ class SickNodeBackupTest {
         n2Reports(status -> status.setLastIndex(123));
         assertThat(saved("~ --stale --overwrite --quiet"))
                 .containsPattern("Left out: 3 later entries that n. .*\\(index 121 to 123\\)");
+        Result json = save("~ --stale --overwrite --quiet -o json");
+        assertThat(json.out()).contains("\"leftOutEntries\":3");
+        assertThat(json.err()).isEmpty();
     }
 }
