@@ -64,8 +64,9 @@ final class Replication {
         }
         if (!follows) {
             long hint = log.newestOfTermAtMost(m.prevIndex(), m.prevTerm());
-            raft.outbox()
-                    .send(new AppendRejected(
+            reject(
+                    f,
+                    new AppendRejected(
                             raft.self(),
                             m.from(),
                             raft.term(),
@@ -85,6 +86,12 @@ final class Replication {
             f.owesReply = true;
         }
         return true;
+    }
+
+    private void reject(Follower f, AppendRejected rejection) {
+        f.rejection = rejection;
+        f.repliedAt = raft.now();
+        raft.outbox().send(rejection);
     }
 
     /**
@@ -109,12 +116,23 @@ final class Replication {
      * arriving, the follower replies once per heartbeat interval, so that a slow link does not make
      * the leader step down for lack of replies. These replies echo the round number of the last
      * complete heartbeat.
+     *
+     * <p>If the last reply was a rejection, the follower repeats it. The leader would take an
+     * acknowledgement for the answer to its probe, and send its whole window again for each message
+     * that is still on its way.
      */
     void receiving(ReplicaId peer) {
         if (raft.role() instanceof Follower f && peer.equals(f.leader())) {
             f.deadline = raft.election().deadline();
             raft.heardLeader(peer, raft.clusterTimeMs());
-            f.owesReply |= raft.now() - f.repliedAt >= raft.settings().heartbeat();
+            if (raft.now() - f.repliedAt < raft.settings().heartbeat()) {
+                return;
+            }
+            if (f.rejection == null) {
+                f.owesReply = true;
+            } else {
+                reject(f, f.rejection);
+            }
         }
     }
 
@@ -235,6 +253,7 @@ final class Replication {
         }
         if (f.owesReply && raft.outbox().isHardStateDurable()) {
             f.owesReply = false;
+            f.rejection = null;
             f.repliedAt = raft.now();
             long match = Math.min(f.verified, raft.log().durable());
             boolean full = raft.diskSpace().isFull(raft.self());

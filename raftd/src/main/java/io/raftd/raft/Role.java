@@ -4,6 +4,7 @@ import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.ElectionResult.Refusal;
 import io.raftd.raft.model.Event.LeaderContact;
 import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Message.AppendRejected;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.VoteReason;
 import java.util.ArrayDeque;
@@ -45,6 +46,9 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         boolean owesReply;
         /** When the last reply was sent to the leader, in ns. */
         long repliedAt;
+        /** The last reply to the leader, or null if that was no rejection. */
+        @Nullable
+        AppendRejected rejection;
         /** The index up to which a lost log must be rebuilt. Null until the leader sends it. */
         @Nullable
         Long rebuiltAt;

@@ -12,7 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message.AppendReply;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulated scenarios for committing entries despite slow disks, slow links and lost replies. */
 class ReplicationScenarioTest {
@@ -71,6 +74,34 @@ class ReplicationScenarioTest {
         }
         assertThat(cluster.leader()).isSameAs(leader);
         assertThat(cluster.highestTerm()).isEqualTo(before);
+    }
+
+    /** The link is full of entries that follow the lost one, and each takes several heartbeats. */
+    @Case("S48")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void lostMessageOnASlowLinkCausesNoFloodOfRepeats(int heartbeatsPerValue) {
+        Scenario cluster = Scenario.of(3);
+        SimNode leader = cluster.leader();
+        SimNode far = cluster.followers().get(0);
+        byte[] value = new byte[3900];
+        long transferTime = heartbeatsPerValue * HEARTBEAT;
+        int rate = (int) (value.length * SECOND / transferTime);
+        cluster.network().narrow(leader.endpoint(), far.endpoint(), rate, () -> {});
+        int values = 7;
+        for (int i = 0; i < values; i++) {
+            boolean lost = i == 1;
+            cluster.network()
+                    .drop(message -> lost && message.to().equals(status(far).self()));
+            cluster.put(leader, "k", value);
+            cluster.run(ROUND_TRIP);
+        }
+        BooleanSupplier caughtUp = () -> lastIndex(far) == lastIndex(leader);
+        cluster.await("the far follower has every value", 2 * values * transferTime, caughtUp);
+
+        cluster.put(leader, "k", value);
+        cluster.run(ROUND_TRIP);
+        cluster.await("the next value waits for no repeats", 2 * transferTime, caughtUp);
     }
 
     @Case("S19")
