@@ -37,6 +37,7 @@ final class Downtime {
     private final Set<SimNode> badDisks = new HashSet<>();
     private List<SimNode> working = List.of();
     private @Nullable Period open;
+    private @Nullable SimNode lastElected;
     private long term;
     private long electedTerm;
     private long committed;
@@ -67,6 +68,9 @@ final class Downtime {
         @Nullable
         ElectionResult election;
 
+        /** The nodes that succeeded themselves as the leader in it. */
+        final Set<SimNode> reelected = new HashSet<>();
+
         /** Whether the leader stepped down right after it, too soon to record what ended it. */
         boolean endsTerm;
 
@@ -93,7 +97,11 @@ final class Downtime {
                 electedTerm = event.term();
                 if (open != null) {
                     open.election = elected.result();
+                    if (node == lastElected) {
+                        open.reelected.add(node);
+                    }
                 }
+                lastElected = node;
             } else if (event instanceof Event.SteppedDown && !periods.isEmpty()) {
                 Period last = periods.get(periods.size() - 1);
                 last.endsTerm |= last.isOver()

@@ -263,7 +263,7 @@ final class StoryCheck {
 
     /**
      * Returns whether a node saw both ends of the outage, without a restart in between. A paused
-     * one needs the others' journals.
+     * one needs the others' journals. A leader that won again needs its own, even if it then left.
      */
     private boolean isMeasurable(Period real) {
         ElectionResult election = real.election;
@@ -273,6 +273,7 @@ final class StoryCheck {
         return real.isOver()
                 && areClocksSteady()
                 && downtime.hasJournal(world.node(election.leader().node()))
+                && real.reelected.stream().allMatch(downtime::hasJournal)
                 && election.votes().stream()
                         .map(voter -> world.node(voter.node()))
                         .anyMatch(node -> real.witnesses.contains(node)
