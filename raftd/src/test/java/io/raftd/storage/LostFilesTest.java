@@ -2,6 +2,7 @@ package io.raftd.storage;
 
 import static io.raftd.storage.TestDirectory.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -17,6 +18,7 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.log.SegmentHeader;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a directory on a real disk notices of other programs, and how it answers. */
 class LostFilesTest {
@@ -121,6 +125,29 @@ class LostFilesTest {
     void readsUnappliedEntriesFromADeletedFileThatIsStillOpen() throws IOException {
         LiveCluster.delete(root.resolve("log"));
         assertRepaired(FIRST + " was deleted", 2);
+    }
+
+    /** A gap would keep the node from starting until it has taken a snapshot. */
+    @Case("S60")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void readErrorThatHasPassedLeavesNoGap(int inMemory) throws IOException {
+        byte[] intact = Files.readAllBytes(segment);
+        byte[] garbled = intact.clone();
+        garbled[SegmentHeader.BYTES + 10] ^= 1;
+        Files.write(segment, garbled);
+        assertThatExceptionOfType(StorageFailure.class).isThrownBy(() -> storage.read(1, 1000));
+        assertThat(storage.checkFiles().verdict()).isEqualTo(Verdict.NEEDS_REWRITE);
+        Files.write(segment, intact);
+
+        storage.rewrite(TestRecords.tail(log, inMemory), log.size() + 1);
+        append(1, 10);
+        storage.close();
+
+        Opened again = open();
+        storage = again.storage();
+        assertThat(again.recovered().damage()).isNull();
+        assertThat(TestDirectory.all(again)).isEqualTo(log);
     }
 
     @Case("S60")

@@ -53,8 +53,7 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
         if (lost == null) {
             return fromLastGap(old);
         }
-        long start =
-                lost.firstIndex() > tail.nextIndex() ? index : Math.max(index, lost.firstIndex());
+        long start = start(lost, index);
         Segment fresh = publish(start);
         if (fresh == null) {
             return List.of();
@@ -70,6 +69,28 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
         disk.fsyncDirectory(DirectoryLayout.LOG);
         left.add(fresh);
         return fromLastGap(left);
+    }
+
+    /** Returns where the new segment begins. A file that can be read again is copied whole. */
+    private long start(Segment lost, long index) {
+        if (lost.firstIndex() > tail.nextIndex()) {
+            return index;
+        }
+        boolean whole =
+                index <= lost.firstIndex() || index < lost.nextIndex() && hasRecovered(lost);
+        return whole ? lost.firstIndex() : index;
+    }
+
+    private boolean hasRecovered(Segment lost) {
+        try {
+            return lost.watch().isDamaged()
+                    && new LiveSegmentReader(disk, lost).verifyAll() == lost.nextIndex();
+        } catch (StorageFailure unreadable) {
+            if (!unreadable.isRepeatable()) {
+                throw unreadable;
+            }
+            return false;
+        }
     }
 
     private List<Segment> fromLastGap(List<Segment> segments) {
