@@ -97,7 +97,7 @@ class ReplicationScenarioTest {
             cluster.run(ROUND_TRIP);
         }
         BooleanSupplier caughtUp = () -> lastIndex(far) == lastIndex(leader);
-        cluster.await("the far follower has every value", 2 * values * transferTime, caughtUp);
+        cluster.await("the far follower has every value", 2L * values * transferTime, caughtUp);
 
         cluster.put(leader, "k", value);
         cluster.run(ROUND_TRIP);
