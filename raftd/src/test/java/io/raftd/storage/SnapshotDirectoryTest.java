@@ -26,11 +26,14 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests writing, reading and deleting snapshots, including under disk faults. */
 class SnapshotDirectoryTest extends SnapshotFixture {
@@ -62,6 +65,25 @@ class SnapshotDirectoryTest extends SnapshotFixture {
         Opened opened = open(d.files.powerLost());
         assertThat(opened.recovered().snapshot()).isNull();
         assertThat(opened.restore(NOTHING)).isSameAs(NOTHING);
+    }
+
+    @Case("S60")
+    @ParameterizedTest
+    @ValueSource(longs = {7, 9})
+    void snapshotWithAReadErrorStaysUntilItsSuccessorIsDurable(long successor) throws IOException {
+        Snapshot sound = write(7);
+        d.files.faults().fail(Set.of(Operation.READ), () -> {});
+        assertThatThrownBy(() -> snapshots.verify(sound)).hasMessageContaining("Input/output");
+        d.files.faults().fail(Set.of(), () -> {});
+
+        List<CrashableFiles> crashes = new ArrayList<>();
+        d.files.faults().watch((operation, file) -> crashes.add(d.files.powerLost()));
+        write(successor);
+
+        assertThat(crashes)
+                .isNotEmpty()
+                .allSatisfy(
+                        files -> assertThat(open(files).recovered().snapshot()).isNotNull());
     }
 
     @Test

@@ -63,6 +63,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile @Nullable Snapshot damaged;
+
+    /** Whether only a read error speaks against that snapshot, so that a start may still use it. */
+    private volatile boolean maybeSound;
+
     private volatile @Nullable NewestFile newestFile;
     private volatile boolean closed;
     private volatile boolean archiving;
@@ -126,6 +130,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         // This node itself removes a file that is damaged or no longer the newest.
         if (text != null && !last.snapshot.equals(damaged) && last == newestFile) {
             last.loss = new Loss(last.snapshot, text);
+            maybeSound = false;
             damaged = last.snapshot;
         }
         return last.loss;
@@ -179,7 +184,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
             state.writeTo(out);
             written = out.end();
-            if (last != null && last.equals(damaged)) {
+            if (last != null && last.equals(damaged) && !maybeSound) {
                 files.fsync(temporary);
                 DamagedFiles.setAside(
                         files, List.of(SnapshotHeader.file(last.index(), last.term())));
@@ -301,7 +306,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     /** Notes that a snapshot cannot be read, and returns an exception that names its file. */
     private IOException failure(Snapshot snapshot, IOException cause) {
-        damaged = snapshot.equals(newest) ? snapshot : damaged;
+        if (snapshot.equals(newest)) {
+            maybeSound = !(cause instanceof DamagedSnapshotException);
+            damaged = snapshot;
+        }
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         return new IOException(
                 cause instanceof DamagedSnapshotException e
