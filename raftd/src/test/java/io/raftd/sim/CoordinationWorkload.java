@@ -31,6 +31,7 @@ final class CoordinationWorkload {
     private final List<SimWatcher> watchers = new ArrayList<>();
     private @Nullable HeavyClients heavy;
     private long stalledUntil;
+    private long firstStalled;
     private int nextValue;
 
     CoordinationWorkload(Simulator world, SeededRandom random) {
@@ -67,11 +68,16 @@ final class CoordinationWorkload {
 
     /** Lets no node finish an entry for a while, as if that were very large. */
     void stallApplying(long duration) {
-        stalledUntil = world.events().now() + duration;
+        stallApplying(duration, 0);
     }
 
-    boolean isApplyingStalled() {
-        return world.events().now() < stalledUntil;
+    void stallApplying(long duration, long fromIndex) {
+        stalledUntil = world.events().now() + duration;
+        firstStalled = fromIndex;
+    }
+
+    boolean isStalled(Entry entry) {
+        return world.events().now() < stalledUntil && entry.index() >= firstStalled;
     }
 
     void applied(Entry entry) {

@@ -199,6 +199,25 @@ class LeaseUnderLoadTest {
         assertThat(dead.exists()).isFalse();
     }
 
+    /** The leader applies a late entry each second, which must not use up the holders' grace. */
+    @Case("S54/load")
+    @Test
+    void leaseOutlivesANewLeaderThatCatchesUpSlowly() {
+        Holder punctual = new Holder();
+        Runnable kept = () -> assertThat(punctual.exists()).isTrue();
+        SimNode former = cluster.leader();
+        long stalled = Scenario.appliedIndex(former) + 1;
+        cluster.world().coordination().stallApplying(2 * SECOND, stalled);
+        run(SECOND, kept);
+        cluster.transfer(former, null);
+        for (long waited = 0; waited < LONGEST_STALL; waited += SECOND) {
+            cluster.world().coordination().stallApplying(2 * SECOND, ++stalled);
+            run(SECOND, kept);
+        }
+        assertThat(cluster.leader()).isNotSameAs(former);
+        run(5 * SECOND, kept);
+    }
+
     @Case("S54/load")
     @Test
     void deadHoldersLeaseEndsAlthoughStallsNeverDo() {

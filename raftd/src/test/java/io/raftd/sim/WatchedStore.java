@@ -65,7 +65,7 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public @Nullable CommandResult apply(Entry entry, Quota quota) {
-        if (coordination.isApplyingStalled()) {
+        if (coordination.isStalled(entry)) {
             quota.spend(1);
             quota.suspend();
             return null;
