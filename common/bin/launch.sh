@@ -266,10 +266,6 @@ raftd_flags="$raftd_flags -Dio.netty.leakDetection.level=disabled"
 raftctl_flags="-Xlog:all=off:stdout"
 # Most verbs finish before the optimizing compiler (C2) could help.
 raftctl_flags="$raftctl_flags -XX:TieredStopAtLevel=1"
-# Compile a method only after ten times the usual number of calls. The JVM would otherwise spend a
-# third of a short verb's CPU time on code that does not run again.
-raftctl_flags="$raftctl_flags -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=1000"
-raftctl_flags="$raftctl_flags -XX:Tier3CompileThreshold=10000"
 # Do not create the memory-mapped statistics file in /tmp.
 raftctl_flags="$raftctl_flags -XX:-UsePerfData"
 # Map the archive at its original address if possible, because relocating it takes 4 ms. raftd keeps
