@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 class JoinIT {
     private static final int REMOVED = 68;
-    private static final Release LAST = Release.ofLevel(5);
+    private static final Release RECENT = Release.ofLevel(5);
 
     /** Slightly more entries than the log retains after compaction. */
     private static final int MORE_THAN_KEPT = 11_000;
@@ -35,16 +35,16 @@ class JoinIT {
     final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout(), OPTIONS);
 
     @RegisterExtension
-    final OperatedCluster last = new OperatedCluster(LAST.checkout(), OPTIONS);
+    final OperatedCluster recent = new OperatedCluster(RECENT.checkout(), OPTIONS);
 
     @Test
-    void newNodeJoinsClusterOfTheLastRelease() {
-        join(last, LAST, Release.CURRENT);
+    void newNodeJoinsClusterOfARecentRelease() {
+        join(recent, RECENT, Release.CURRENT);
     }
 
     @Test
-    void nodeOfTheLastReleaseJoinsNewCluster() {
-        join(today, Release.CURRENT, LAST);
+    void nodeOfARecentReleaseJoinsNewCluster() {
+        join(today, Release.CURRENT, RECENT);
     }
 
     @Test

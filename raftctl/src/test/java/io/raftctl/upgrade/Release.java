@@ -23,7 +23,7 @@ record Release(String name, Path checkout) {
 
     static final Release FIRST = ofLevel(1);
 
-    /** Returns the last release whose highest feature level is this one. */
+    /** Returns the release that introduced this feature level. */
     static Release ofLevel(int level) {
         Path checkout = Releases.ofLevel(level);
         return new Release(checkout.getFileName().toString(), checkout);
