@@ -35,6 +35,7 @@ import io.raftd.raft.model.EntryType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * includes the client sessions that deduplicate writes, and any restore in progress.
  */
 public final class KeyValueStore implements StateMachine {
+    /** The most leases that {@link #expiries} ends at once, because writes wait meanwhile. */
+    private static final int EXPIRED_PER_ROUND = 128 * MvccCommand.Expire.MAX_LEASES;
+
     /** The hash seed of the store's counters: "store" in ASCII. */
     private static final long STORE_TAG = 0x73746f7265L;
 
@@ -305,19 +309,32 @@ public final class KeyValueStore implements StateMachine {
         if (!keys.keepsHistory()) {
             return List.of();
         }
-        List<Chore> chores = new ArrayList<>();
         MvccCommand due =
                 policy.command(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
-        if (due != null) {
-            // A history that needs trimming is worth the format that writes less.
-            boolean borrows = due instanceof MvccCommand.TrimHistory
-                    && usableLevel >= History.BORROWING_LEVEL;
-            chores.add(chore(due, borrows ? History.BORROWING_LEVEL : due.featureLevel()));
+        if (due == null) {
+            return List.of();
         }
-        if (nowMs - clusterTimeMs() >= keys.leases().tickMs()) {
-            chores.add(chore(new MvccCommand.Expire(), MvccCommand.LEVEL));
+        // A history that needs trimming is worth the format that writes less.
+        boolean borrows =
+                due instanceof MvccCommand.TrimHistory && usableLevel >= History.BORROWING_LEVEL;
+        return List.of(chore(due, borrows ? History.BORROWING_LEVEL : due.featureLevel()));
+    }
+
+    @Override
+    public List<Chore> expiries(long nowMs) {
+        long sinceEntryMs = nowMs - clusterTimeMs();
+        if (sinceEntryMs < keys.leases().tickMs()) {
+            return List.of();
         }
-        return chores;
+        int overdue = keys.leases().countOverdue(sinceEntryMs, EXPIRED_PER_ROUND);
+        // Even if no lease is overdue, one entry is due, which advances the leases' clock.
+        int entries = 1 + Math.max(0, overdue - 1) / MvccCommand.Expire.MAX_LEASES;
+        return Collections.nCopies(entries, chore(new MvccCommand.Expire(), MvccCommand.LEVEL));
+    }
+
+    @Override
+    public boolean hasLeaseOverdueAt(long timeMs) {
+        return keys.leases().countOverdue(timeMs - clusterTimeMs(), 1) > 0;
     }
 
     @Override

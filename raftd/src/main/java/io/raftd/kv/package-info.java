@@ -123,10 +123,10 @@
  * takes the changes out of the digest and of snapshots.
  *
  * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
- * commands in the log. The leader proposes an expiry command when
- * {@link io.raftd.kv.KeyValueStore#upkeep} returns such a command.
- * {@link io.raftd.kv.mvcc.LeaseTable} explains the clock on which leases expire. A restore keeps
- * the keys that have a lease, and empties the history.
+ * commands in the log. The leader proposes the expiry commands that
+ * {@link io.raftd.kv.KeyValueStore#expiries} returns. {@link io.raftd.kv.mvcc.LeaseTable} explains
+ * the clock on which leases expire. A restore keeps the keys that have a lease, and empties the
+ * history.
  *
  * <h2>Snapshots</h2>
  *

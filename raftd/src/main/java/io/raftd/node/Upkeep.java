@@ -3,39 +3,79 @@ package io.raftd.node;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
-import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StateMachine.Chore;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event.RoleName;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Proposes maintenance commands for the state machine while this node is the leader, above all the
- * one that removes expired leases. It proposes no more while some are pending. Times are in ns.
+ * Proposes the state machine's own commands while this node is the leader: those that end overdue
+ * leases, and those that trim the history. It proposes them in <i>rounds</i>. A round has all the
+ * commands of one kind that are due, and the next begins when those are applied. Times are in ns,
+ * unless their names say otherwise.
  *
  * <p>The cluster's slowness must not cost a lease. A <i>stall</i> is a time in which holders cannot
  * renew or get no answer: the leader is paused, refuses writes, or takes long for a command. After
- * a stall, it waits until the holders have had a {@link #GRACE} to renew.
+ * a stall, no lease ends until the holders have had a {@link #GRACE} to renew.
+ *
+ * <p>In a cluster that stays slow, one grace follows the other. So an overdue lease gets at most
+ * {@link #LONGEST_GRACE} in all. The time is counted for all leases that are overdue when the count
+ * begins, and it begins again only when each of those has been renewed or has ended.
  */
-final class Upkeep implements Reply<Result> {
+final class Upkeep {
     private static final long STALL = 1_000_000_000L;
     private static final long GRACE = 2_000_000_000L;
-
-    /** The most time between stalls that it waits, so that a dead holder's lease always ends. */
     private static final long LONGEST_GRACE = 3 * GRACE;
 
     private final Raft raft;
     private final AppliedState machine;
     private final StateLimit limit;
     private final FeatureLevelRaiser levels;
-    private int pending;
-    private long proposedAt;
+    private final Round expiries = new Round();
+    private final Round trims = new Round();
     private long lastTurn;
 
+    /** When the leader began to wait for its round of expiries, or for its first entry. */
+    private long awaitsSince;
+
+    /** The time until the grace after the last stall ends. */
     private long graceLeft;
+
+    /**
+     * The grace that the leases have had which were overdue at the cluster time {@link #fromMs}.
+     */
     private long graceGiven;
+
+    private long fromMs;
+
+    /**
+     * Counts the pending commands of a round. One that is refused is not retried, because the state
+     * machine asks for it again, on this leader or on the next.
+     */
+    private static final class Round implements Reply<Result> {
+        private int pending;
+
+        void propose(List<Chore> chores, PendingRequests requests) {
+            for (Chore chore : chores) {
+                pending++;
+                requests.propose(Input.Propose.urgent(chore.command(), chore.featureLevel(), this));
+            }
+        }
+
+        @Override
+        public void done(Result result) {
+            pending--;
+        }
+
+        @Override
+        public void refused(Refusal refusal) {
+            pending--;
+        }
+    }
 
     Upkeep(Raft raft, AppliedState machine, StateLimit limit, FeatureLevelRaiser levels, long now) {
         this.raft = raft;
@@ -43,7 +83,7 @@ final class Upkeep implements Reply<Result> {
         this.limit = limit;
         this.levels = levels;
         lastTurn = now;
-        proposedAt = now;
+        awaitsSince = now;
     }
 
     /** Adds the commands that are due. Call this in each turn, before the core's timers fire. */
@@ -51,27 +91,36 @@ final class Upkeep implements Reply<Result> {
         long passed = Math.min(now - lastTurn, graceLeft);
         lastTurn = now;
         if (raft.roleName() != RoleName.LEADER) {
-            restart(now);
+            graceLeft = 0;
+            graceGiven = 0;
+            awaitsSince = now;
             return;
         }
-        // A new leader's first entry stands for a command of this class.
-        boolean awaits = pending > 0 || limit.isNewLeader();
+        long nowMs = raft.clusterTimeMs();
+        if (trims.pending == 0 && !limit.isNewLeader() && !requests.refusesWrites()) {
+            trims.propose(
+                    machine.state().upkeep(nowMs, limit.maxBytes(), levels.usableLevel()),
+                    requests);
+        }
+        boolean awaits = expiries.pending > 0 || limit.isNewLeader();
         if (now - raft.nextTick() > STALL
                 || requests.refusesWrites()
-                || awaits && now - proposedAt > STALL) {
+                || awaits && now - awaitsSince > STALL) {
             graceLeft = GRACE;
             return;
         }
         graceLeft -= passed;
         graceGiven += passed;
-        if (awaits || graceLeft > 0 && graceGiven < LONGEST_GRACE) {
+        if (awaits) {
             return;
         }
-        restart(now);
-        for (StateMachine.Chore chore : machine.state()
-                .upkeep(raft.clusterTimeMs(), limit.maxBytes(), levels.usableLevel())) {
-            pending++;
-            requests.propose(Input.Propose.urgent(chore.command(), chore.featureLevel(), this));
+        if (!machine.state().hasLeaseOverdueAt(fromMs)) {
+            graceGiven = 0;
+            fromMs = nowMs;
+        }
+        if (graceLeft == 0 || graceGiven >= LONGEST_GRACE) {
+            awaitsSince = now;
+            expiries.propose(machine.state().expiries(nowMs), requests);
         }
     }
 
@@ -80,25 +129,5 @@ final class Upkeep implements Reply<Result> {
         if (TimeUnit.MILLISECONDS.toNanos(raft.clusterTimeMs() - entry.clusterTimeMs()) > STALL) {
             graceLeft = GRACE;
         }
-    }
-
-    private void restart(long now) {
-        graceLeft = 0;
-        graceGiven = 0;
-        proposedAt = now;
-    }
-
-    @Override
-    public void done(Result result) {
-        pending--;
-    }
-
-    /**
-     * Does not retry the command. The state machine will ask for the command again, on this leader
-     * or on the next leader.
-     */
-    @Override
-    public void refused(Refusal refusal) {
-        pending--;
     }
 }

@@ -25,6 +25,7 @@ import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.raft.model.Configuration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +57,8 @@ class CoordinationLimitsTest {
     }
 
     private @Nullable Command upkeep(long nowMs, long maxState) {
-        return store.upkeep(nowMs, maxState, MvccCommand.LEVEL).stream()
+        return Stream.of(store.upkeep(nowMs, maxState, MvccCommand.LEVEL), store.expiries(nowMs))
+                .flatMap(List::stream)
                 .map(due -> CommandCodec.decode(due.command(), 0, due.command().length)
                         .command())
                 .findFirst()

@@ -233,6 +233,21 @@ class LeaseUnderLoadTest {
         assertThat(dead.exists()).isFalse();
     }
 
+    /** The limit of the grace is for leases that stay overdue, which this one never does. */
+    @Case("S54/load")
+    @Test
+    void holderThatRenewsBetweenEndlessStallsKeepsItsLease() {
+        start(1, 1);
+        Holder slow = new Holder();
+        for (int round = 0; round < 20; round++) {
+            cluster.nodes().get(0).pause();
+            cluster.run(LONGEST_STALL);
+            cluster.nodes().get(0).resume();
+            cluster.run(14 * STEP);
+            run(3 * STEP, () -> assertThat(slow.exists()).isTrue());
+        }
+    }
+
     @Case("S54/load")
     @Test
     void leaseCanBeRenewedAfterAGrantThatTookLongerThanItsTtl() {

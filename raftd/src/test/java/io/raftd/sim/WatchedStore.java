@@ -189,6 +189,16 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
+    public List<Chore> expiries(long nowMs) {
+        return store.expiries(nowMs);
+    }
+
+    @Override
+    public boolean hasLeaseOverdueAt(long timeMs) {
+        return store.hasLeaseOverdueAt(timeMs);
+    }
+
+    @Override
     public List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         return store.upkeep(
                 nowMs,

@@ -7,6 +7,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
+import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Grant;
 import io.raftd.kv.command.MvccCommand.Renew;
 import io.raftd.kv.command.MvccCommand.Revoke;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes the commands that grant, renew, revoke and expire leases. */
 record LeaseCommands(KeySpace keys) {
-    /** How many leases one {@code Expire} command removes at most. All replicas must agree. */
-    static final int EXPIRED_PER_ENTRY = 256;
-
     private static final byte[] NO_KEY = {};
 
     CommandResult grant(Grant grant) {
@@ -106,7 +104,7 @@ record LeaseCommands(KeySpace keys) {
         @Override
         public @Nullable CommandResult run(Quota quota) {
             while (removing == null || remove(keys, removing.id(), quota)) {
-                removing = started < EXPIRED_PER_ENTRY ? keys.leases().overdue() : null;
+                removing = started < Expire.MAX_LEASES ? keys.leases().overdue() : null;
                 if (removing == null) {
                     return new Written(keys.revision(), false, 0);
                 }

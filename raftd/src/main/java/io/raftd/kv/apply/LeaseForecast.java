@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the results of renewals before the commands ahead of them are applied. It runs those
- * commands on a copy of the leases, from which it removes every lease that one of them might end. A
- * lease that is still there will exist when its renewal is applied. All commands must be of the
- * term of the last applied entry. The first may be partly applied.
+ * commands on a copy of the leases, and rules out every lease that one of them might end. Any other
+ * lease will exist when its renewal is applied. All commands must be of the term of the last
+ * applied entry. The first may be partly applied.
  */
 public final class LeaseForecast {
     private final KeySpace keys;
     private final LeaseTable leases;
     private long nowMs;
+
+    /** The leases' clock at the last expiry entry, which may have ended any lease due before. */
+    private long expiredAtMs = Long.MIN_VALUE;
 
     /** Whether a command may have replaced all leases, or taken away the right to renew them. */
     private boolean blind;
@@ -55,9 +58,7 @@ public final class LeaseForecast {
         } else if (command instanceof MvccCommand.Revoke revoke) {
             leases.remove(revoke.id());
         } else if (command instanceof MvccCommand.Expire) {
-            for (Granted lease = leases.overdue(); lease != null; lease = leases.overdue()) {
-                leases.remove(lease.id());
-            }
+            expiredAtMs = leases.clockMs();
         } else if (command instanceof RestoreStep.Commit || command instanceof AccountChange) {
             blind = true;
         }
@@ -68,7 +69,7 @@ public final class LeaseForecast {
         for (long id : ids) {
             Granted lease = leases.get(id);
             // An implicit lease ends with its last key, which any command may delete.
-            if (lease != null && !lease.implicit()) {
+            if (lease != null && !lease.implicit() && lease.deadlineMs() >= expiredAtMs) {
                 leases.renew(lease);
                 renewed.add(new LeaseInfo(id, lease.ttlMs(), lease.ttlMs(), List.of()));
             }

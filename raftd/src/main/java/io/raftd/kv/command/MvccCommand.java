@@ -153,6 +153,9 @@ public sealed interface MvccCommand extends Command
      * command.
      */
     record Expire() implements MvccCommand {
+        /** How many leases one command removes at most. All replicas must agree. */
+        public static final int MAX_LEASES = 256;
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.expire();

@@ -170,6 +170,17 @@ public final class LeaseTable {
         return next;
     }
 
+    /**
+     * Counts the leases that are overdue this long after the last entry, but stops at
+     * {@code limit}. A negative time stands for a moment before that entry.
+     */
+    public int countOverdue(long sinceEntryMs, int limit) {
+        int[] found = {0};
+        byDeadline.forEach(
+                (key, lease) -> lease.deadlineMs < clockMs + sinceEntryMs && ++found[0] < limit);
+        return found[0];
+    }
+
     public void countExpiry() {
         expired++;
     }

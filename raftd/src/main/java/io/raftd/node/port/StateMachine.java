@@ -109,8 +109,8 @@ public interface StateMachine {
     }
 
     /**
-     * Returns the maintenance commands that the leader should propose now, such as one that expires
-     * leases. The leader calls this often, once it has applied an entry of its own term.
+     * Returns the maintenance commands that the leader should propose now, such as one that trims
+     * the history. The leader calls this often, once it has applied an entry of its own term.
      *
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member
@@ -118,6 +118,19 @@ public interface StateMachine {
      */
     default List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         return List.of();
+    }
+
+    /**
+     * Returns the commands that end the leases which are overdue at the current cluster time. If
+     * those are very many, the commands end only the ones that are longest overdue.
+     */
+    default List<Chore> expiries(long nowMs) {
+        return List.of();
+    }
+
+    /** Returns whether a lease still exists that had run out by this cluster time. */
+    default boolean hasLeaseOverdueAt(long timeMs) {
+        return false;
     }
 
     /** Begins a forecast at the first entry that is not completely applied. */
