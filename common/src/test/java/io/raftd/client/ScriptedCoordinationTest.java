@@ -217,6 +217,16 @@ class ScriptedCoordinationTest {
         assertThat(lease.renewedAt().elapsed()).isGreaterThanOrEqualTo(Duration.ofMillis(2850));
     }
 
+    /** Otherwise no renewal would succeed in a cluster that takes a third of the ttl for each. */
+    @Test
+    void renewalAsksForInterimResponses() {
+        client.lease(Duration.ofSeconds(1));
+        await().until(() -> node.requests.stream().anyMatch(r -> r.getLease().hasRenew()));
+        assertThat(node.requests)
+                .filteredOn(r -> r.getLease().hasRenew())
+                .allMatch(Request::getPatient);
+    }
+
     @Test
     void waiterKeepsItsPlaceWithoutRenewalsButNeedsOneToHoldTheLock() throws Exception {
         stored.addAll(List.of(queued(1, 5), queued(7, 9)));

@@ -156,8 +156,12 @@ final class LeaseKeeper implements ClusterCalls.Resource {
                 this::tick);
     }
 
+    /**
+     * Renews the lease. The short timeout finds a dead connection while there is time for another
+     * attempt. The request is patient, so it outlasts that timeout at a node that is only slow.
+     */
     private CompletableFuture<Outcome> renew() {
-        Request.Builder request = Request.newBuilder();
+        Request.Builder request = Request.newBuilder().setPatient(true);
         request.getLeaseBuilder().getRenewBuilder().addIds(id);
         ClockReading sentAt = ClockReading.now();
         return calls.wire
