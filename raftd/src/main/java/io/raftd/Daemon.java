@@ -197,7 +197,8 @@ final class Daemon {
         CompletableFuture<ErrorCode> result = new CompletableFuture<>();
         LocalRequests.Receiver receiver =
                 (response, body) -> result.complete(ErrorCode.of(response.getCode()));
-        loop.execute(() -> clients.local().barrier(Caller.NODE, read, false, receiver));
+        LocalRequests local = clients.local();
+        loop.execute(() -> local.barrier(Caller.NODE, local.self(), read, false, receiver));
         return result;
     }
 

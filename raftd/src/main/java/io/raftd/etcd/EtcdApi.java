@@ -1,5 +1,7 @@
 package io.raftd.etcd;
 
+import com.google.protobuf.Message;
+
 import io.netty.channel.EventLoop;
 import io.raftd.capacity.clients.ClientMeter;
 import io.raftd.capacity.clients.Pool;
@@ -12,6 +14,11 @@ import io.raftd.etcd.rpc.RpcMethod.Kind;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.AuthenticateRequest;
+import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.LeaseGrantRequest;
+import io.raftd.etcd.wire.LeaseRevokeRequest;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.metrics.RequestType;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.Page;
@@ -29,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -97,6 +105,17 @@ public final class EtcdApi implements RpcApi {
         return backend.maxWriteBytes() + MESSAGE_OVERHEAD;
     }
 
+    /** A transaction may only read, but that is unknown until its request has been paid for. */
+    @Override
+    public boolean isWrite(RpcMethod method) {
+        Message type = method.request();
+        return type instanceof PutRequest
+                || type instanceof DeleteRangeRequest
+                || type instanceof TxnRequest
+                || type instanceof LeaseGrantRequest
+                || type instanceof LeaseRevokeRequest;
+    }
+
     @Override
     public Scheduler scheduler() {
         return backend.services().scheduler();
@@ -120,11 +139,12 @@ public final class EtcdApi implements RpcApi {
     @Override
     public RpcService connect(Credentials presented, Pool.Account requests) {
         Pool.Account watches = watchMemory.account(presented);
+        var client = new LocalRequests.Client(ThreadLocalRandom.current().nextLong(), requests);
         return rpc -> {
             Caller caller = backend.authorizer().identify(withToken(presented, rpc));
             requests.assignTo(caller);
             watches.assignTo(caller);
-            return start(new EtcdCall(backend, caller, requests, watches, rpc, rpc::close));
+            return start(new EtcdCall(backend, caller, client, watches, rpc, rpc::close));
         };
     }
 
@@ -184,7 +204,7 @@ public final class EtcdApi implements RpcApi {
     }
 
     private void tick() {
-        backend.router().checkConnection();
+        backend.router().tick();
         requiringLeader.keySet().removeIf(rpc -> !rpc.isOpen());
         streams.keySet().removeIf(rpc -> !rpc.isOpen());
         leaderlessTicks = backend.hasLeader() ? 0 : leaderlessTicks + 1;

@@ -28,14 +28,14 @@ import java.util.function.Consumer;
  * send requests in raftd's own protocol. Those requests run with the access rights of the caller.
  *
  * @param caller as it was when the call began. Each request is checked with its newest rights.
- * @param connection stands for the call's connection, whose writes take turns with those of others
+ * @param connection the call's connection, whose writes take turns with those of others
  * @param watchMemory pays for the watches of the call's connection
  * @param onError receives the error of a request that fails
  */
 record EtcdCall(
         Backend backend,
         Caller caller,
-        Object connection,
+        LocalRequests.Client connection,
         Pool.Account watchMemory,
         RpcCall rpc,
         Consumer<RpcStatus> onError) {
@@ -177,6 +177,7 @@ record EtcdCall(
         backend.router()
                 .barrier(
                         caller,
+                        connection,
                         equivalent,
                         stale,
                         rpc::isOpen,

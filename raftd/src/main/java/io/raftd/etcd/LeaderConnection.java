@@ -1,13 +1,13 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.netty.channel.EventLoop;
 import io.raftd.capacity.work.AdmissionWindow;
 import io.raftd.capacity.work.FairQueue;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.wire.Forwarded;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.ReplicaId;
@@ -16,14 +16,19 @@ import io.raftd.transport.ForwardingLink;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection over which this node forwards client requests to one leader. Each request is sent at
- * most once, and gets exactly one response. Only an {@link AdmissionWindow} of requests is on its
- * way, and the clients of the others take turns.
+ * most once, and gets exactly one response.
+ *
+ * <p>The leader decides whose turn it is. So each request names its client, and says how long it
+ * has waited here. Only a window of requests is at the leader, whose memory is limited. The others
+ * wait here by the leader's rules, so the window has those that the leader would choose next.
  */
 final class LeaderConnection implements ForwardingLink.Receiver {
     /**
@@ -35,13 +40,20 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     private static final int OVERHEAD = 512;
 
     /**
+     * How many {@link AdmissionWindow}s of requests may be unanswered. One of them is in the
+     * leader's log, and the other waits in its queue.
+     */
+    private static final int WINDOWS = 2;
+
+    /**
      * How long to wait for the leader. A working leader answers every request within 5 s, even if
      * the answer is only a timeout error or an interim response.
      */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
 
     private final ReplicaId leader;
-    private final EventLoop loop;
+    private final LongSupplier clock;
+    private final Executor loop;
     private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
     private final FairQueue<Call> waiting = new FairQueue<>();
     private final AdmissionWindow window;
@@ -50,28 +62,44 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     /** The leader's limits, or null while the link is down. */
     private @Nullable FrameLimits limits;
 
-    private long downSince;
+    /**
+     * Whether the link has ever failed. Until then, requests wait for its first handshake, because
+     * retries would change their order.
+     */
+    private boolean hasFailed;
+
+    /** When the link went down, the leader last answered, or it began to owe an answer. */
+    private long silentSince;
+
     private long lastId;
     private long bytes;
     private boolean flushDue;
 
-    /** A request to forward. It is dropped if it is no longer wanted when its turn comes. */
-    record Call(Request request, LocalRequests.Receiver receiver) {
+    /**
+     * A request to forward.
+     *
+     * @param client the id of a {@link LocalRequests.Client}
+     * @param isRetry whether the request has been refused before, so that it need not wait again
+     */
+    record Call(long client, Request request, boolean isRetry, LocalRequests.Receiver receiver) {
         int bytes() {
             return request.getSerializedSize() + OVERHEAD;
         }
     }
 
-    private record Sent(LocalRequests.Receiver receiver, int bytes, long time) {}
+    private record Sent(LocalRequests.Receiver receiver, int bytes, boolean withdrawn) {}
 
+    /** Creates a connection. {@code clock} is the monotonic clock of the event loop, in ns. */
     LeaderConnection(
             ReplicaId leader,
             Function<ForwardingLink.Receiver, ForwardingLink> dial,
-            EventLoop loop) {
+            LongSupplier clock,
+            Executor loop) {
         this.leader = leader;
+        this.clock = clock;
         this.loop = loop;
-        downSince = loop.ticker().nanoTime();
-        window = new AdmissionWindow(AdmissionWindow.LONGEST_HORIZON, downSince);
+        silentSince = clock.getAsLong();
+        window = new AdmissionWindow(AdmissionWindow.LONGEST_HORIZON, silentSince);
         link = dial.apply(this);
     }
 
@@ -80,34 +108,50 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     }
 
     /**
-     * Returns whether a request has waited too long or the link has been down too long. In the
-     * second case, the leader may have a new address.
+     * Returns whether the leader has long owed an answer without sending any, or the link has long
+     * been down. In the second case, the leader may have a new address.
      */
     boolean isStalled(long now) {
-        if (limits == null) {
-            return now - downSince > MAX_WAIT_NS;
-        }
-        return !unanswered.isEmpty()
-                && now - unanswered.values().iterator().next().time > MAX_WAIT_NS;
+        return (limits == null || !unanswered.isEmpty()) && now - silentSince > MAX_WAIT_NS;
     }
 
     /** Sends a request when it is the client's turn. */
-    void send(Object client, Call call) {
-        if (limits == null) {
+    void send(Call call) {
+        if (limits == null && hasFailed) {
             fail(call.receiver, ErrorCode.NO_LEADER);
-        } else if (call.bytes() > limits.maxHeader()) {
-            fail(call.receiver, ErrorCode.TOO_LARGE);
-        } else {
-            waiting.add(client, call, call.bytes());
-            admit();
+            return;
         }
+        long arrivedAt = clock.getAsLong() - call.receiver.waitedNs();
+        if (call.isRetry) {
+            waiting.putBack(call.client, call, call.bytes(), arrivedAt);
+        } else {
+            waiting.add(call.client, call, call.bytes(), arrivedAt);
+        }
+        admit();
+    }
+
+    /** Drops the requests whose clients have given up, both here and in the leader's queue. */
+    void dropUnwanted() {
+        waiting.removeIf(call -> !call.receiver.isWanted())
+                .forEach(call -> fail(call.receiver, ErrorCode.BUSY));
+        unanswered.replaceAll((id, sent) -> {
+            if (sent.withdrawn || sent.receiver.isWanted()) {
+                return sent;
+            }
+            write(Request.newBuilder().setWithdraw(id));
+            return new Sent(sent.receiver, sent.bytes, true);
+        });
     }
 
     private void admit() {
-        long now = loop.ticker().nanoTime();
-        while (!waiting.isEmpty() && bytes < Math.min(MAX_BYTES, window.size(now))) {
+        long now = clock.getAsLong();
+        while (limits != null
+                && !waiting.isEmpty()
+                && bytes < Math.min(MAX_BYTES, WINDOWS * window.size(now))) {
             Call call = waiting.remove();
-            if (call.receiver.isWanted()) {
+            if (call.bytes() > limits.maxHeader()) {
+                fail(call.receiver, ErrorCode.TOO_LARGE);
+            } else if (call.receiver.isWanted()) {
                 transmit(call, now);
             } else {
                 fail(call.receiver, ErrorCode.BUSY);
@@ -116,9 +160,17 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     }
 
     private void transmit(Call call, long now) {
+        silentSince = unanswered.isEmpty() ? now : silentSince;
         bytes += call.bytes();
-        unanswered.put(++lastId, new Sent(call.receiver, call.bytes(), now));
-        link.request(Frame.of(FrameKind.REQUEST, lastId, call.request.toByteArray(), Frame.EMPTY));
+        write(call.request.toBuilder()
+                .setForwarded(Forwarded.newBuilder().setClient(call.client).setWaitedMs((int)
+                        TimeUnit.NANOSECONDS.toMillis(call.receiver.waitedNs()))));
+        unanswered.put(lastId, new Sent(call.receiver, call.bytes(), false));
+    }
+
+    private void write(Request.Builder request) {
+        byte[] header = request.build().toByteArray();
+        link.request(Frame.of(FrameKind.REQUEST, ++lastId, header, Frame.EMPTY));
         if (!flushDue) {
             flushDue = true;
             loop.execute(this::flush);
@@ -133,19 +185,17 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     @Override
     public void connected(FrameLimits accepted) {
         limits = accepted;
+        admit();
     }
 
     @Override
     public void received(Frame frame) throws InvalidProtocolBufferException {
         Response response = Response.parseFrom(frame.header());
-        Sent sent = unanswered.remove(frame.id());
-        if (sent != null && response.getInterim()) {
-            unanswered.put(
-                    frame.id(),
-                    new Sent(sent.receiver, sent.bytes, loop.ticker().nanoTime()));
-        } else if (sent != null) {
+        silentSince = clock.getAsLong();
+        Sent sent = response.getInterim() ? null : unanswered.remove(frame.id());
+        if (sent != null) {
             bytes -= sent.bytes;
-            window.finished(sent.bytes, loop.ticker().nanoTime());
+            window.finished(sent.bytes, silentSince);
             sent.receiver.receive(response, frame.body());
             admit();
         }
@@ -154,8 +204,9 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     @Override
     public void disconnected() {
         List<Sent> lost = List.copyOf(unanswered.values());
-        downSince = limits == null ? downSince : loop.ticker().nanoTime();
+        silentSince = limits == null ? silentSince : clock.getAsLong();
         limits = null;
+        hasFailed = true;
         unanswered.clear();
         bytes = 0;
         lost.forEach(sent -> fail(sent.receiver, ErrorCode.UNKNOWN_OUTCOME));

@@ -21,6 +21,7 @@ import io.raftd.server.access.Authorizer;
 import io.raftd.server.store.AccountRequests;
 import io.raftd.transport.PeerLinks;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -47,13 +48,8 @@ public final class RequestRouter {
     private final Authorizer authorizer;
     private final PeerLinks links;
     private final EventLoop loop;
-    private final Map<Traffic, LeaderConnection> connections = new EnumMap<>(Traffic.class);
-
-    /** Renewals have a connection to the leader of their own, so that no write delays them. */
-    private enum Traffic {
-        WRITES,
-        RENEWALS
-    }
+    private final Map<ForwardingLane, LeaderConnection> connections =
+            new EnumMap<>(ForwardingLane.class);
 
     public RequestRouter(
             Node node,
@@ -89,7 +85,7 @@ public final class RequestRouter {
      */
     void send(
             Caller caller,
-            Object client,
+            LocalRequests.Client client,
             Request equivalent,
             Request request,
             BooleanSupplier wanted,
@@ -110,19 +106,20 @@ public final class RequestRouter {
     /** Calls {@link LocalRequests#barrier}, with the retries of {@link #send}. */
     void barrier(
             Caller caller,
+            LocalRequests.Client client,
             Request read,
             boolean stale,
             BooleanSupplier wanted,
             LocalRequests.Receiver receiver) {
         new Delivery(
                         caller,
-                        this,
+                        client,
                         read,
                         read,
                         stale,
                         wanted,
                         receiver,
-                        (checked, to) -> local.barrier(checked, read, stale, to))
+                        (checked, to) -> local.barrier(checked, client, read, stale, to))
                 .attempt();
     }
 
@@ -135,11 +132,14 @@ public final class RequestRouter {
         local.countFailure(type, ErrorCode.NO_LEADER, 0);
     }
 
-    /**
-     * Gives up the connections to a leader that was replaced or does not answer. Call this
-     * periodically.
-     */
-    public void checkConnection() {
+    /** Looks after the connections to the leader. Call this several times a second. */
+    public void tick() {
+        closeUselessConnections();
+        List.copyOf(connections.values()).forEach(LeaderConnection::dropUnwanted);
+    }
+
+    /** Gives up the connections to a leader that was replaced or does not answer. */
+    private void closeUselessConnections() {
         long now = loop.ticker().nanoTime();
         connections.values().removeIf(old -> {
             boolean useless = !old.leader().equals(node.leader()) || old.isStalled(now);
@@ -150,10 +150,10 @@ public final class RequestRouter {
         });
     }
 
-    private void forward(ReplicaId leader, Object client, Call call) {
-        checkConnection();
-        Traffic traffic = call.request().getLease().hasRenew() ? Traffic.RENEWALS : Traffic.WRITES;
-        LeaderConnection connection = connections.get(traffic);
+    private void forward(ReplicaId leader, Call call) {
+        closeUselessConnections();
+        ForwardingLane lane = ForwardingLane.of(call.request());
+        LeaderConnection connection = connections.get(lane);
         if (connection == null) {
             Configuration members = node.status().membership().configuration();
             Member member = members == null ? null : members.member(leader);
@@ -161,11 +161,11 @@ public final class RequestRouter {
                 LeaderConnection.fail(call.receiver(), ErrorCode.NO_LEADER);
                 return;
             }
-            connection =
-                    new LeaderConnection(leader, owner -> links.forwardTo(member, owner), loop);
-            connections.put(traffic, connection);
+            connection = new LeaderConnection(
+                    leader, owner -> links.forwardTo(member, owner), loop.ticker()::nanoTime, loop);
+            connections.put(lane, connection);
         }
-        connection.send(client, call);
+        connection.send(call);
     }
 
     /**
@@ -191,7 +191,7 @@ public final class RequestRouter {
     /** Sends one request, and retries it until there is a final answer. */
     private final class Delivery implements LocalRequests.Receiver {
         private Caller caller;
-        private final Object client;
+        private final LocalRequests.Client client;
         private final Request equivalent;
         private final Request request;
         private final boolean withoutLeader;
@@ -200,13 +200,14 @@ public final class RequestRouter {
         private final BiConsumer<Caller, LocalRequests.Receiver> serveHere;
         private final long start = loop.ticker().nanoTime();
         private long backoffMs = 1;
+        private boolean isRetry;
 
         /** Whether this node served the last attempt, and so has counted its answer. */
         private boolean counted;
 
         Delivery(
                 Caller caller,
-                Object client,
+                LocalRequests.Client client,
                 Request equivalent,
                 Request request,
                 boolean withoutLeader,
@@ -242,14 +243,13 @@ public final class RequestRouter {
                 counted = true;
                 serveHere.accept(caller, this);
             } else {
-                forward(leader, client, new Call(onBehalfOf(caller, request), this));
+                forward(leader, new Call(client.id(), onBehalfOf(caller, request), isRetry, this));
             }
         }
 
         @Override
         public void receive(Response response, byte[] body) {
-            if (!mayRetry(ErrorCode.of(response.getCode()))
-                    || loop.ticker().nanoTime() - start > RETRY_NS) {
+            if (!mayRetry(ErrorCode.of(response.getCode())) || waitedNs() > RETRY_NS) {
                 finish(response, body);
                 return;
             }
@@ -262,8 +262,14 @@ public final class RequestRouter {
             return wanted.getAsBoolean();
         }
 
+        @Override
+        public long waitedNs() {
+            return loop.ticker().nanoTime() - start;
+        }
+
         private void retry(Response last) {
             if (isWanted()) {
+                isRetry = true;
                 attempt();
             } else {
                 finish(last, Frame.EMPTY);
@@ -273,7 +279,7 @@ public final class RequestRouter {
         private void finish(Response response, byte[] body) {
             ErrorCode code = ErrorCode.of(response.getCode());
             if (!counted && (code == ErrorCode.NO_LEADER || code == ErrorCode.UNKNOWN_OUTCOME)) {
-                local.countFailure(RequestType.of(request), code, loop.ticker().nanoTime() - start);
+                local.countFailure(RequestType.of(request), code, waitedNs());
             }
             if (code != null
                     && code != ErrorCode.DENIED

@@ -10,14 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a leader takes a command into its log. Nothing overtakes in the log, so only an
- * {@link AdmissionWindow} of commands is in flight there. The others wait here, where their clients
- * take turns. An urgent command passes them, and has memory of its own. Times are in ns.
+ * {@link AdmissionWindow} of commands is in flight there. The others wait here, in the order of a
+ * {@link FairQueue}. An urgent command passes them, and has memory of its own. Times are in ns.
  *
  * <p>The memory of a waiting command is charged to its client, so the queue needs no limit.
  */
 final class WriteQueue {
     /** How far beyond the window the leader's own disk may lag while followers commit for it. */
     private static final long DISK_LAG = 4 << 20;
+
+    /** How often the queue looks for commands that nobody waits for any more. */
+    private static final long SWEEP_INTERVAL = 100_000_000;
 
     private static final Refusal STALLED =
             new Refusal(Refusal.Reason.BUSY, "earlier writes are not getting through the log");
@@ -44,6 +47,7 @@ final class WriteQueue {
     private long movedAt;
 
     private long slices;
+    private long sweptAt;
 
     WriteQueue(
             Raft raft,
@@ -59,6 +63,7 @@ final class WriteQueue {
         patience = options.settings().patience();
         window = new AdmissionWindow(options.settings().electionTimeout() / 3, now);
         movedAt = now;
+        sweptAt = now;
     }
 
     /** Begins a turn. */
@@ -89,7 +94,7 @@ final class WriteQueue {
         if ((command.isUrgent() || waiting.isEmpty()) && hasRoom(command)) {
             return true;
         }
-        waiting.add(command.client(), command, command.cost());
+        waiting.add(command.client(), command, command.cost(), now - command.waitedNs());
         return false;
     }
 
@@ -100,14 +105,20 @@ final class WriteQueue {
     }
 
     /**
-     * Passes on the commands whose turn has come, except those that nobody waits for any more. If
-     * the log stands still, all are refused, so that their clients know that nothing has changed.
+     * Passes on the commands whose turn has come, and drops those that nobody waits for any more.
+     * If the log stands still, all are refused, so that their clients know that nothing has
+     * changed.
      */
     void admit(Consumer<Input.Propose> to) {
+        if (now - sweptAt >= SWEEP_INTERVAL) {
+            sweptAt = now;
+            waiting.removeIf(WriteQueue::isUnwanted)
+                    .forEach(gone -> gone.reply().refused(STALLED));
+        }
         while (next() != null) {
             Input.Propose command = waiting.remove();
             movedAt = now;
-            if (command.reply().isAnswered() || command.reply().isAbandoned()) {
+            if (isUnwanted(command)) {
                 command.reply().refused(STALLED);
             } else {
                 to.accept(command);
@@ -116,6 +127,10 @@ final class WriteQueue {
         while (now - movedAt > patience && !waiting.isEmpty()) {
             waiting.remove().reply().refused(STALLED);
         }
+    }
+
+    private static boolean isUnwanted(Input.Propose command) {
+        return command.reply().isAnswered() || command.reply().isAbandoned();
     }
 
     private boolean hasRoom(Input.Propose command) {

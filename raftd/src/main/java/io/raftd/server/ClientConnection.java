@@ -14,8 +14,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.Forwarded;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
 import io.raftd.security.Actions;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
@@ -199,6 +201,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                     ClientResponse.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
             return;
         }
+        if (request.hasWithdraw() && caller.credentials().forwards()) {
+            withdraw(frame.id(), request.getWithdraw());
+            return;
+        }
         // While a write waits for its turn, its header is in the heap both parsed and encoded.
         int copy = Permissions.writes(request) ? frame.header().length : 0;
         int bytes = frame.prefix().rest() + copy + fields * RequestFields.FIELD_BYTES;
@@ -209,11 +215,18 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (Permissions.denial(caller, request) == null
                 && !service.authorizer().isTooEarly(caller, request)) {
             execute(arrival, request, frame.body());
-        } else if (account.take(arrival.bytes())) {
-            checkAgain(arrival, request, frame.body());
         } else {
-            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, account.refusal()));
+            checkAgain(arrival, request, frame.body());
         }
+    }
+
+    /** Lets a forwarded write leave the queue, because its client has given up. */
+    private void withdraw(long id, long write) {
+        ClientRequest<?> pending = waiting.get(write);
+        if (pending != null) {
+            pending.withdraw();
+        }
+        answer(id, ClientResponse.of(Response.newBuilder()));
     }
 
     /** Counts work, and pauses reading until the other sockets are served if it is too much. */
@@ -238,9 +251,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     /** Decides on a request once the node has caught up. The request is charged until then. */
     private void checkAgain(Arrival first, Request request, byte[] body) {
+        Pool.Account charged = account(request, first.bytes());
+        if (!charged.take(first.bytes())) {
+            first.answer(ClientResponse.failed(ErrorCode.BUSY, charged.refusal()));
+            return;
+        }
         Authorizer authorizer = service.authorizer();
         Authorizer.Decision decision = (checked, denial) -> {
-            account.release(first.bytes());
+            charged.release(first.bytes());
             Arrival arrival = first.as(checked);
             if (denial != null) {
                 arrival.answer(ClientResponse.denied(denial));
@@ -281,8 +299,23 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
-    public Pool.Account account() {
-        return account;
+    public Pool.Account account(Request request, int bytes) {
+        return RequestOrigin.forKind(account, request);
+    }
+
+    /**
+     * A follower forwards the writes of many clients. One of release 1.3.0 or older does not say
+     * whose they are, so each of its writes counts as that of another client.
+     */
+    @Override
+    public Place placeOf(Request write) {
+        if (!caller.credentials().forwards()) {
+            return new Place(this, 0);
+        }
+        Forwarded from = write.getForwarded();
+        return new Place(
+                write.hasForwarded() ? from.getClient() : new Object(),
+                TimeUnit.MILLISECONDS.toNanos(Integer.toUnsignedLong(from.getWaitedMs())));
     }
 
     @Override

@@ -26,21 +26,31 @@ import java.util.Set;
  * that arrive on a client connection. Use this class only on the event loop.
  */
 public final class LocalRequests {
-    private static final int SMALL_BYTES = 16 << 10;
-
     private final ClientService service;
     private final ClientOutput output;
 
-    /** Small requests have an account of their own, which large ones cannot exhaust. */
-    private final Pool.Account small;
+    /**
+     * Pays for the requests. Their clients have already paid for the calls that they were made
+     * from, and may have nothing left. This account may use the pool's reserve, so that such calls
+     * still finish.
+     */
+    private final Pool.Account shared;
 
-    private final Pool.Account large;
+    private final Client self;
     private final ClientTable clients;
 
     /** The adapter counts each call itself, because one may take several requests. */
     private final ClientMeter uncounted = ClientTable.unlisted();
 
     private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
+
+    /**
+     * A connection of the adapter.
+     *
+     * @param id tells the connection from all others, also from those of other nodes
+     * @param account pays for a request when other clients have used up the shared account
+     */
+    public record Client(long id, Pool.Account account) {}
 
     /**
      * Receives the one response to a request, either at once or in a later iteration of the event
@@ -53,11 +63,16 @@ public final class LocalRequests {
         default boolean isWanted() {
             return true;
         }
+
+        /** Returns how long the request has waited in earlier attempts, in ns. */
+        default long waitedNs() {
+            return 0;
+        }
     }
 
     LocalRequests(ClientService service, ClientOutput output, Pool requests, ClientTable clients) {
-        small = requests.nodeAccount("the etcd API");
-        large = requests.nodeAccount("the etcd API");
+        shared = requests.nodeAccount("the etcd API");
+        self = new Client(0, shared);
         this.clients = clients;
         this.service = service;
         this.output = output;
@@ -65,25 +80,29 @@ public final class LocalRequests {
 
     /** Answers a request with its denial, which counts in the metrics. */
     public void deny(Caller caller, Request request, Denial denial, Receiver receiver) {
-        arrival(caller, this, request, receiver).answer(ClientResponse.denied(denial));
+        arrival(caller, self, request, receiver).answer(ClientResponse.denied(denial));
     }
 
     public ClientMeter meter(Caller caller) {
         return clients.of(caller);
     }
 
-    /** Carries out a request that the authorizer has allowed. See {@link RequestOrigin#client}. */
-    public void send(Caller caller, Object client, Request request, Receiver receiver) {
+    /** Carries out a request that the authorizer has allowed. */
+    public void send(Caller caller, Client client, Request request, Receiver receiver) {
         service.requests()
                 .execute(arrival(caller, client, request, receiver), request, Frame.EMPTY);
     }
 
+    /** Returns the client that stands for this node itself. */
+    public Client self() {
+        return self;
+    }
+
     /** Answers once the store is recent enough for a read, which the caller then does itself. */
-    public void barrier(Caller caller, Request read, boolean stale, Receiver receiver) {
+    public void barrier(
+            Caller caller, Client client, Request read, boolean stale, Receiver receiver) {
         service.requests()
-                .barrier(
-                        service.arrival(new Origin(this, small, receiver), caller, 0, 0, read),
-                        stale);
+                .barrier(service.arrival(new Origin(client, receiver), caller, 0, 0, read), stale);
     }
 
     /** Records in the metrics a request that failed without having been sent. */
@@ -93,10 +112,9 @@ public final class LocalRequests {
     }
 
     private ClientRequest.Arrival arrival(
-            Caller caller, Object client, Request request, Receiver receiver) {
-        int bytes = request.getSerializedSize();
-        Origin origin = new Origin(client, bytes <= SMALL_BYTES ? small : large, receiver);
-        return service.arrival(origin, caller, 0, bytes, request);
+            Caller caller, Client client, Request request, Receiver receiver) {
+        Origin origin = new Origin(client, receiver);
+        return service.arrival(origin, caller, 0, request.getSerializedSize(), request);
     }
 
     boolean hasWaiting() {
@@ -115,20 +133,17 @@ public final class LocalRequests {
     }
 
     private final class Origin implements RequestOrigin {
-
-        private final Object client;
-        private final Pool.Account account;
+        private final Client client;
         private final Receiver receiver;
 
-        Origin(Object client, Pool.Account account, Receiver receiver) {
-            this.account = account;
+        Origin(Client client, Receiver receiver) {
             this.client = client;
             this.receiver = receiver;
         }
 
         @Override
-        public Object client() {
-            return client;
+        public Place placeOf(Request write) {
+            return new Place(client.id, receiver.waitedNs());
         }
 
         @Override
@@ -152,8 +167,9 @@ public final class LocalRequests {
         }
 
         @Override
-        public Pool.Account account() {
-            return account;
+        public Pool.Account account(Request request, int bytes) {
+            Pool.Account usual = RequestOrigin.forKind(shared, request);
+            return usual.hasRoomFor(bytes) ? usual : RequestOrigin.forKind(client.account, request);
         }
 
         @Override
@@ -165,7 +181,6 @@ public final class LocalRequests {
         @Override
         public void settle(ClientRequest<?> pending, ClientResponse answer) {
             if (waiting.remove(pending)) {
-
                 answer(pending.id(), answer);
             }
         }

@@ -147,7 +147,7 @@ class NodeTest {
         Command command =
                 bytes == 0 ? new Command.Increment(KEY, 1) : new Command.Put(KEY, new byte[bytes]);
         node.offer(new Input.Propose(
-                CommandCodec.encode(new Proposal(stamp, command)), 1, visits, client, reply));
+                CommandCodec.encode(new Proposal(stamp, command)), 1, visits, client, 0, reply));
     }
 
     private void increment() {

@@ -373,7 +373,7 @@ class ClientConnectionTest {
             visitor.writeInbound(frame(1, put(1, "k"), new byte[ServerFixture.MAX_REQUEST / 2]));
         } while (next(visitor) == null && visitor.close().isSuccess());
         int accepted = server.inputs.size();
-        assertThat(server.pools.requests().used()).isBetween(56L << 20, 60L << 20);
+        assertThat(server.pools.requests().used()).isBetween(48L << 20, 52L << 20);
         client.writeInbound(frame(1, put(1, "k"), new byte[ServerFixture.MAX_REQUEST / 2]));
         assertThat(expect(client, 1, ErrorCode.BUSY).getMessage())
                 .startsWith("too many requests: ")

@@ -113,8 +113,8 @@ public final class SimServer {
         }
 
         @Override
-        public Pool.Account account() {
-            return account;
+        public Pool.Account account(Request request, int bytes) {
+            return RequestOrigin.forKind(account, request);
         }
 
         @Override

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * kept for other nodes and for admins who have proved it. Connections that use very little memory
  * may take half of it, so that a client without a certificate can still make a small call.
  *
+ * <p>Writes pile up whenever the log is slow. They have {@linkplain Account#forWrites accounts of
+ * their own}, and must leave a further eighth of the pool. So reads, renewals and an operator's
+ * calls find memory however many writes wait.
+ *
  * <p>A leaked connection never ends by itself, so when connections run out, the host that has the
  * most {@linkplain Account#takePlace gives way}.
  */
@@ -50,6 +54,9 @@ public final class Pool {
     /** What one certificate or user has, or one host without either. */
     private static final class Client {
         long used;
+
+        /** The part of that which pending writes have. */
+        long writes;
     }
 
     private Pool(String name, LongSupplier limits, boolean inBytes) {
@@ -152,6 +159,8 @@ public final class Pool {
         private boolean certified;
         private boolean privileged;
         private long own;
+        private boolean paysForWrites;
+        private @Nullable Account writes;
 
         private Account(@Nullable String host, String who, boolean certified, boolean privileged) {
             this.host = host;
@@ -160,8 +169,21 @@ public final class Pool {
             this.privileged = privileged;
         }
 
+        /** Returns the account for the pending writes of the same connection. */
+        public Account forWrites() {
+            if (writes == null) {
+                writes = new Account(host, who, certified, privileged);
+                writes.user = user;
+                writes.paysForWrites = true;
+            }
+            return writes;
+        }
+
         /** Counts this account for the caller from now on, if that is a stored user. */
         public void assignTo(Caller caller) {
+            if (writes != null) {
+                writes.assignTo(caller);
+            }
             Rights rights = caller.rights();
             if (rights != null && rights.isUser()) {
                 privileged = rights.include(AccessRole.ADMIN);
@@ -178,19 +200,32 @@ public final class Pool {
 
         /** Takes the amount and returns true, or takes nothing and returns false. */
         public boolean take(long amount) {
-            boolean small = inBytes && own + amount <= SMALL_BYTES;
-            long limit = limit();
-            long reserve = privileged ? 0 : limit / (small ? 32 : 16);
-            long free = limit - reserve - used - amount;
-            Client client = clients.get(who);
-            if (free < 0
-                    || own > CONNECTION_TO_FREE * free
-                    || certified && client != null && client.used > CERTIFICATE_TO_FREE * free) {
+            if (!hasRoomFor(amount)) {
                 refusals++;
                 return false;
             }
             add(amount);
             return true;
+        }
+
+        /** Returns whether {@link #take} would succeed now. */
+        public boolean hasRoomFor(long amount) {
+            boolean small = inBytes && own + amount <= SMALL_BYTES;
+            long limit = limit();
+            long reserve = privileged ? 0 : limit / (small ? 32 : 16);
+            long free = limit - reserve - (paysForWrites ? limit / 8 : 0) - used - amount;
+            return free >= 0
+                    && own <= CONNECTION_TO_FREE * free
+                    && (!certified || sameKindOfClient() <= CERTIFICATE_TO_FREE * free);
+        }
+
+        /** Returns what this client has for writes, or else for all other requests. */
+        private long sameKindOfClient() {
+            Client client = clients.get(who);
+            if (client == null) {
+                return 0;
+            }
+            return paysForWrites ? client.writes : client.used - client.writes;
         }
 
         /**
@@ -253,6 +288,7 @@ public final class Pool {
             used += amount;
             Client client = clients.computeIfAbsent(who, unused -> new Client());
             client.used += amount;
+            client.writes += paysForWrites ? amount : 0;
             if (client.used == 0) {
                 clients.remove(who);
             }

@@ -1,74 +1,204 @@
 package io.raftd.capacity.work;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue in which clients take turns by cost, and each client's items keep their order. This is
- * weighted fair queuing: a virtual clock shows how much each waiting client would have received if
- * all were served at once, and the item that would be complete first goes first. So a cheap item
- * overtakes the costly ones of any number of clients, and a costly one still gets its turn.
+ * A queue in which clients take turns, but no item waits much longer than it would in the order of
+ * arrival. Each client's items keep their order, so only its first item competes. Two rules choose
+ * the next one:
+ *
+ * <ol>
+ *   <li><b>Sizes share equally.</b> Items whose costs have the same highest bit form a group, in
+ *       which their clients take turns. Each group gets the same share of the total cost. So a
+ *       cheap item passes the costly ones of any number of clients, and a costly item does not wait
+ *       for endless cheap ones.
+ *   <li><b>Overtaking needs credit.</b> When the oldest item leaves, the queue earns its cost as
+ *       credit. Any other item leaves only if the credit covers its cost, and spends that much.
+ *       While an item waits, only older items earn credit. So it waits for at most twice the cost
+ *       of those, plus the {@link #MAX_CREDIT} that may have been saved before.
+ * </ol>
  */
 public final class FairQueue<T> {
-    /** A higher cost counts as this, or its item would wait too long behind many cheap ones. */
-    private static final long MAX_COST = 2 << 20;
+    /** The most credit that the queue saves. An item that costs more never overtakes. */
+    private static final long MAX_CREDIT = 2 << 20;
 
-    private final Map<Object, ArrayDeque<Item<T>>> clients = new HashMap<>();
-    private final PriorityQueue<Turn> turns = new PriorityQueue<>();
-    private long clock;
-    private long turnsGiven;
+    private final Map<Object, ArrayDeque<Item>> clients = new HashMap<>();
 
-    private record Item<T>(T value, long cost) {}
+    /** The first item of each client, from the oldest to the newest. */
+    private final TreeSet<Item> byAge = new TreeSet<>();
 
-    /** The place of a client's first item. */
-    private record Turn(long due, long number, Object client) implements Comparable<Turn> {
+    /** The same items in their groups. The key is the highest bit of their costs. */
+    private final Map<Long, Group> bySize = new TreeMap<>();
+
+    /** The cost that a group would have got by now if it had always had items. */
+    private long share;
+
+    private long credit = MAX_CREDIT;
+    private long added;
+
+    private final class Item implements Comparable<Item> {
+        final long number = added++;
+        final Object client;
+        final T value;
+        final long cost;
+        final long arrivedAt;
+
+        Item(Object client, T value, long cost, long arrivedAt) {
+            this.client = client;
+            this.value = value;
+            this.cost = cost;
+            this.arrivedAt = arrivedAt;
+        }
+
+        long size() {
+            return Long.highestOneBit(cost);
+        }
+
         @Override
-        public int compareTo(Turn other) {
-            return due == other.due
+        public int compareTo(Item other) {
+            return arrivedAt == other.arrivedAt
                     ? Long.compare(number, other.number)
-                    : Long.compare(due, other.due);
+                    : Long.signum(arrivedAt - other.arrivedAt);
+        }
+    }
+
+    private final class Group {
+        final Set<Item> items = new LinkedHashSet<>();
+
+        /** The {@link #share} at which the group was formed or last served. */
+        long servedAt = share;
+
+        Item first() {
+            return items.iterator().next();
+        }
+
+        /** Returns the {@link #share} that pays for the first item. */
+        long due() {
+            return servedAt + first().cost;
         }
     }
 
     public boolean isEmpty() {
-        return turns.isEmpty();
+        return byAge.isEmpty();
     }
 
-    public void add(Object client, T value, long cost) {
-        ArrayDeque<Item<T>> items = itemsOf(client);
-        items.add(new Item<>(value, Math.min(cost, MAX_COST)));
+    /**
+     * Adds an item.
+     *
+     * @param arrivedAt when the item began to wait, on a monotonic clock. That may have been in
+     *     another queue.
+     */
+    public void add(Object client, T value, long cost, long arrivedAt) {
+        ArrayDeque<Item> items = itemsOf(client);
+        items.add(new Item(client, value, cost, arrivedAt));
         if (items.size() == 1) {
-            giveTurn(client);
+            enter(items.element());
+        }
+    }
+
+    /** Like {@link #add}, for an item that has had its turn in vain: it is its client's first. */
+    public void putBack(Object client, T value, long cost, long arrivedAt) {
+        ArrayDeque<Item> items = itemsOf(client);
+        Item former = items.peek();
+        items.addFirst(new Item(client, value, cost, arrivedAt));
+        if (former == null) {
+            enter(items.element());
+        } else {
+            replace(former, items.element());
         }
     }
 
     /** Returns the item whose turn it is, or null if none waits. */
     public @Nullable T peek() {
-        return isEmpty() ? null : itemsOf(turns.element().client).element().value;
+        return isEmpty() ? null : first(dueGroup()).value;
     }
 
     /** Removes and returns the item whose turn it is. */
     public T remove() {
-        Object client = turns.remove().client;
-        ArrayDeque<Item<T>> items = itemsOf(client);
-        Item<T> item = items.remove();
-        clock += 1 + item.cost / clients.size();
-        if (items.isEmpty()) {
-            clients.remove(client);
-        } else {
-            giveTurn(client);
+        Group group = dueGroup();
+        Item item = first(group);
+        if (group != null) {
+            share = Math.max(share, group.due());
+            group.servedAt = share;
         }
+        boolean overtakes = item != byAge.first();
+        credit = overtakes ? credit - item.cost : Math.min(MAX_CREDIT, credit + item.cost);
+        ArrayDeque<Item> items = itemsOf(item.client);
+        items.remove();
+        replace(item, items.peek());
         return item.value;
     }
 
-    private void giveTurn(Object client) {
-        turns.add(new Turn(clock + itemsOf(client).element().cost, turnsGiven++, client));
+    /** Removes and returns the items that match, wherever they stand. It visits all items. */
+    public List<T> removeIf(Predicate<T> unwanted) {
+        List<T> removed = new ArrayList<>();
+        for (Item first : List.copyOf(byAge)) {
+            ArrayDeque<Item> items = itemsOf(first.client);
+            for (int left = items.size(); left > 0; left--) {
+                Item item = items.remove();
+                if (unwanted.test(item.value)) {
+                    removed.add(item.value);
+                } else {
+                    items.add(item);
+                }
+            }
+            if (items.peek() != first) {
+                replace(first, items.peek());
+            }
+        }
+        return removed;
     }
 
-    private ArrayDeque<Item<T>> itemsOf(Object client) {
+    /** Returns the group that is due first among those whose item the credit covers, or null. */
+    private @Nullable Group dueGroup() {
+        Group due = null;
+        for (Group group : bySize.values()) {
+            if (group.first().cost <= credit && (due == null || group.due() < due.due())) {
+                due = group;
+            }
+        }
+        return due;
+    }
+
+    private Item first(@Nullable Group due) {
+        return due == null ? byAge.first() : due.first();
+    }
+
+    /** Lets a client compete with its next item, if it has one, instead of its former first. */
+    private void replace(Item former, @Nullable Item next) {
+        if (next == null) {
+            clients.remove(former.client);
+        } else {
+            enter(next);
+        }
+        byAge.remove(former);
+        Set<Item> group = groupOf(former).items;
+        group.remove(former);
+        if (group.isEmpty()) {
+            bySize.remove(former.size());
+        }
+    }
+
+    private void enter(Item item) {
+        byAge.add(item);
+        groupOf(item).items.add(item);
+    }
+
+    private Group groupOf(Item item) {
+        return bySize.computeIfAbsent(item.size(), unused -> new Group());
+    }
+
+    private ArrayDeque<Item> itemsOf(Object client) {
         return clients.computeIfAbsent(client, unused -> new ArrayDeque<>(2));
     }
 }

@@ -36,6 +36,12 @@ public interface RpcApi {
     default @Nullable CompletableFuture<Page> page(String path, List<String> parameters) {
         return null;
     }
+
+    /** Returns whether the method's calls wait among the writes, and so share their memory. */
+    default boolean isWrite(RpcMethod method) {
+        return false;
+    }
+
     /** Returns the scheduler that runs the long work of all calls. */
     Scheduler scheduler();
 

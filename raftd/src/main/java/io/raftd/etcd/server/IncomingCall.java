@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.capacity.clients.RequestFields;
 import io.raftd.capacity.work.Job;
 import io.raftd.capacity.work.Quota;
@@ -61,6 +62,9 @@ abstract class IncomingCall implements RpcCall {
     /** The large response that is being sent, or null. */
     private @Nullable Transfer transfer;
 
+    /** The account from which {@link #reserved} is taken. */
+    private Pool.Account memory;
+
     private long timeoutMillis;
     private long reserved;
     private int holds;
@@ -82,6 +86,7 @@ abstract class IncomingCall implements RpcCall {
 
     IncomingCall(RpcConnection connection) {
         this.connection = connection;
+        memory = connection.account.requests;
         startedAt = connection.server.ticker.nanoTime();
         progressAt = connection.server.clock.advance(startedAt);
         connection.calls.add(this);
@@ -121,7 +126,11 @@ abstract class IncomingCall implements RpcCall {
         } catch (GrpcException e) {
             close(e.status());
         }
-        if (reserve(CallBudget.CALL_BYTES + headerBytes)) {
+        // What the call has reserved before its method was known may move to another account.
+        int earlier = (int) reserved;
+        free(earlier);
+        memory = connection.server.api.isWrite(called) ? memory.forWrites() : memory;
+        if (reserve(earlier + CallBudget.CALL_BYTES + headerBytes)) {
             expectsInput = true;
             RpcListener started = service.start(this);
             listener = open ? started : null;
@@ -229,16 +238,16 @@ abstract class IncomingCall implements RpcCall {
      * Returns whether the call is still open.
      */
     final boolean reserve(int bytes) {
-        if (open && (bytes == 0 || connection.account.requests.take(bytes))) {
+        if (open && (bytes == 0 || memory.take(bytes))) {
             reserved += bytes;
         } else {
-            abort(RpcStatus.BUSY.because(connection.account.requests.refusal()));
+            abort(RpcStatus.BUSY.because(memory.refusal()));
         }
         return open;
     }
 
     private void free(long bytes) {
-        connection.account.requests.release(bytes);
+        memory.release(bytes);
         reserved -= bytes;
     }
 

@@ -54,9 +54,16 @@ public sealed interface Input {
      *     support to apply the command
      * @param visits how many keys the command visits, or 0 if its size bounds its work
      * @param client who takes turns with other clients, such as a connection
+     * @param waitedNs how long the command has waited before, such as at the follower that has
+     *     forwarded it. It keeps that lead over later commands.
      */
     record Propose(
-            byte[] command, int featureLevel, long visits, Object client, Reply<Result> reply)
+            byte[] command,
+            int featureLevel,
+            long visits,
+            Object client,
+            long waitedNs,
+            Reply<Result> reply)
             implements Request {
         private enum Shared {
             ORDINARY,
@@ -64,12 +71,12 @@ public sealed interface Input {
         }
 
         public Propose(byte[] command, int featureLevel, Reply<Result> reply) {
-            this(command, featureLevel, 0, Shared.ORDINARY, reply);
+            this(command, featureLevel, 0, Shared.ORDINARY, 0, reply);
         }
 
         /** Creates a proposal that need not wait for its turn, such as a lease's renewal. */
         public static Propose urgent(byte[] command, int featureLevel, Reply<Result> reply) {
-            return new Propose(command, featureLevel, 0, Shared.URGENT, reply);
+            return new Propose(command, featureLevel, 0, Shared.URGENT, 0, reply);
         }
 
         /** Creates a proposal for a command that every version of raftd supports. */

@@ -2,6 +2,7 @@ package io.raftd.server.call;
 
 import io.netty.util.concurrent.Ticker;
 import io.raftd.capacity.clients.ClientMeter;
+import io.raftd.capacity.clients.Pool;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
@@ -49,6 +50,8 @@ public final class ClientRequest<T> implements Reply<T> {
     private final Arrival arrival;
     private final Kind kind;
     private final Function<T, ClientResponse> answer;
+    private final Pool.Account account;
+
     /** Whether only this node's own work is left: the quorum has confirmed the read. */
     private boolean confirmed;
 
@@ -58,6 +61,7 @@ public final class ClientRequest<T> implements Reply<T> {
     private long checkedAt;
     private long deadline;
     private boolean ended;
+    private boolean withdrawn;
     private boolean counted;
 
     /** A request, its caller as it was checked, and the authorizer that can check it again. */
@@ -69,6 +73,7 @@ public final class ClientRequest<T> implements Reply<T> {
         this.arrival = arrival;
         this.kind = kind;
         this.answer = answer;
+        account = connection.account(arrival.clearance.request, arrival.bytes);
         checkedAt = arrival.time;
         deadline = arrival.deadline;
     }
@@ -115,12 +120,12 @@ public final class ClientRequest<T> implements Reply<T> {
      * The charge lasts until the node has finished the request, even if the client has gone.
      */
     public boolean await() {
-        if (connection.account().take(bytes())) {
+        if (account.take(bytes())) {
             connection.await(this);
             return true;
         }
-        ClientResponse refused = ClientResponse.refused(
-                new Refusal(Refusal.Reason.BUSY, connection.account().refusal()));
+        ClientResponse refused =
+                ClientResponse.refused(new Refusal(Refusal.Reason.BUSY, account.refusal()));
         count(refused);
         connection.answer(id(), refused);
         return false;
@@ -204,9 +209,14 @@ public final class ClientRequest<T> implements Reply<T> {
         return counted;
     }
 
+    /** Notes that the client no longer wants the answer, although it is still connected. */
+    public void withdraw() {
+        withdrawn = true;
+    }
+
     @Override
     public boolean isAbandoned() {
-        return !connection.isOpen();
+        return withdrawn || !connection.isOpen();
     }
 
     public boolean isWrite() {
@@ -248,7 +258,7 @@ public final class ClientRequest<T> implements Reply<T> {
     private void end(ClientResponse outcome) {
         if (!ended) {
             ended = true;
-            connection.account().release(bytes());
+            account.release(bytes());
             connection.settle(this, outcome);
             count(outcome);
         }

@@ -27,6 +27,7 @@ import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
+import io.raftd.server.call.RequestOrigin;
 import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
 
@@ -118,13 +119,15 @@ public record StoreCalls(
                     onRestored.accept(written);
                     return traced ? locate(written, node.get()) : written;
                 });
+        RequestOrigin.Place place = arrival.connection().placeOf(request);
         pending.submit(
                 inbox,
                 new Input.Propose(
                         encoded,
                         proposal.featureLevel(),
                         visits,
-                        arrival.connection().client(),
+                        place.client(),
+                        place.waitedNs(),
                         pending));
     }
 

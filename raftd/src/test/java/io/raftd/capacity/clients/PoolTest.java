@@ -12,6 +12,8 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PoolTest {
     private static final CertificateAuthority.Validity DAY = CertificateAuthority.Validity.days(1);
@@ -53,6 +55,21 @@ class PoolTest {
         for (int i = 0; i < 2000; i++) {
             takeAll(pool.account(caller));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WRITER", "ADMIN"})
+    void writesLeaveRoomForTheOtherRequestsOfTheirOwnConnectionAndOfOthers(AccessRole role) {
+        Credentials loader = caller("loader", role);
+        Pool.Account first = pool.account(loader);
+        takeAll(first.forWrites());
+        for (int i = 0; i < 2000; i++) {
+            takeAll(pool.account(loader).forWrites());
+            takeAll(pool.nodeAccount("the etcd API").forWrites());
+        }
+        assertThat(pool.account(Credentials.ANYONE).forWrites().take(1)).isFalse();
+        assertThat(first.take(1)).isTrue();
+        assertThat(takeAll(pool.account(Credentials.ANYONE))).isGreaterThan(1600 / 32);
     }
 
     @Test
