@@ -353,6 +353,14 @@ final class Incarnation implements NodeHost {
         background.forEach(thread -> thread.latency(mean));
     }
 
+    /** Lets each write to the log take the time of an fsync, plus that of its bytes. */
+    void limitDisk(long fsync, long bytesPerSecond) {
+        disk.prolong(() -> {
+            long bytes = node.status().pending().backlog().undurableBytes();
+            return bytes == 0 ? 0 : fsync + bytes * SimPlan.SECOND / bytesPerSecond;
+        });
+    }
+
     void hurry(long time) {
         disk.hurry(time);
         background.forEach(thread -> thread.hurry(time));

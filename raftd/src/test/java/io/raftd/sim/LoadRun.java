@@ -1,0 +1,314 @@
+package io.raftd.sim;
+
+import static io.raftd.kv.TestCommands.unconditional;
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.CommandResult.Renewed;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine.Result;
+import io.raftd.sim.ProgressBounds.Moment;
+import io.raftd.sim.ProgressBounds.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts a {@link SimLoad} on a simulated cluster, and passes each request and each lease to the
+ * {@link ProgressBounds}. Beside the crowds, there are occasional writers, a reader, holders that
+ * renew their leases, and holders that never do. Nothing fails, so nothing may be refused.
+ */
+final class LoadRun {
+    private final SimLoad load;
+    private final Scenario cluster;
+    private final EventQueue events;
+    private final SeededRandom random;
+    private final ProgressBounds bounds;
+    private final SimNode leader;
+    private final List<SimForwarding> followers = new ArrayList<>();
+    private long end;
+    private long lastLease;
+    private long lastClient;
+
+    /** The requests without an answer, and the leases that are still to be checked. */
+    private int open;
+
+    LoadRun(SimLoad load) {
+        this.load = load;
+        cluster = new Scenario(load.plan());
+        events = cluster.world().events();
+        random = new SeededRandom(load.seed()).fork("clients");
+        bounds = new ProgressBounds(load, events);
+        leader = cluster.leader();
+        for (int i = 1; i < load.nodes(); i++) {
+            followers.add(new SimForwarding(events, leader, load.linkRate()));
+        }
+    }
+
+    /** Returns the highest share of each bound that a request has used, in per cent. */
+    Map<String, Long> run() {
+        long ttl = random.between(5, 10) * SECOND;
+        for (int i = 0; i <= load.leasesAtOnce(); i++) {
+            grant(ttl, () -> {});
+        }
+        long deadHolders = lastLease;
+        cluster.await("the leases are granted", ttl, () -> open == 0);
+        expectEnd(1, deadHolders, ttl);
+        slowDown();
+        end = events.now() + SimLoad.DURATION;
+        startClients();
+        cluster.run(SimLoad.DURATION);
+        cluster.await("all requests are answered", 4 * SimLoad.DURATION, () -> open == 0);
+        return bounds.used();
+    }
+
+    private void slowDown() {
+        for (SimNode node : cluster.nodes()) {
+            requireNonNull(node.process()).limitDisk(load.fsync(), load.diskRate());
+        }
+        cluster.world()
+                .forLinks((from, to) ->
+                        cluster.network().narrow(from, to, load.linkRate(), () -> {}));
+    }
+
+    private void startClients() {
+        for (SimLoad.Crowd crowd : load.crowds()) {
+            for (int i = 0; i < crowd.clients(); i++) {
+                Client client = new Client(crowd.node());
+                for (int write = 0; write < crowd.inFlight(); write++) {
+                    events.after(random.below(SECOND), () -> keepWriting(client, crowd));
+                }
+            }
+        }
+        repeat(SECOND / 2, () -> writeOnce(10));
+        repeat(3 * SECOND, () -> writeOnce((int) random.between(1, load.largest())));
+        repeat(5 * SECOND, this::changeMind);
+        repeat(SECOND / 2, this::read);
+        if (load.leasesPerSecond() > 0) {
+            repeat(SECOND / load.leasesPerSecond(), this::grantAndDie);
+        }
+        repeat(5 * SECOND, this::grantAndRenew);
+    }
+
+    /** Runs an action at random times with this mean distance, until the load ends. */
+    private void repeat(long mean, Runnable action) {
+        events.after(random.exponential(mean), () -> {
+            if (events.now() < end) {
+                action.run();
+                repeat(mean, action);
+            }
+        });
+    }
+
+    private void keepWriting(Client client, SimLoad.Crowd crowd) {
+        if (events.now() < end) {
+            Write write = new Write(client, crowd.valueBytes(), () -> keepWriting(client, crowd));
+            if (random.withProbability(crowd.cancels())) {
+                events.after(random.below(2 * SECOND), write::giveUp);
+            }
+        }
+    }
+
+    private void writeOnce(int bytes) {
+        new Write(new Client(random.below(load.nodes())), bytes, () -> {});
+    }
+
+    /** A client gives up a large write, which must not hold up its next one. */
+    private void changeMind() {
+        Client client = new Client(random.below(load.nodes()));
+        Write large = new Write(client, load.largest(), () -> {});
+        events.after(random.below(SECOND), () -> {
+            large.giveUp();
+            events.after(SECOND / 4, () -> new Write(client, 10, () -> {}));
+        });
+    }
+
+    private void read() {
+        Moment sent = bounds.now();
+        random.pick(cluster.nodes())
+                .offer(new Input.Read(
+                        new Query.Get(new byte[1]),
+                        false,
+                        answer(found -> bounds.checkBesideWrites("a read", sent))));
+    }
+
+    private long grant(long ttl, Runnable then) {
+        byte[] grant = encode(new MvccCommand.Grant(++lastLease, ttl / MILLISECOND));
+        leader.offer(new Input.Propose(
+                grant, MvccCommand.LEVEL, 0, ++lastClient, 0, answer(granted -> then.run())));
+        return lastLease;
+    }
+
+    private void grantAndDie() {
+        long ttl = random.between(2, 5) * SECOND;
+        long lease = lastLease + 1;
+        grant(ttl, () -> expectEnd(lease, lease, ttl));
+    }
+
+    /** Checks in due time that these leases, which have just been granted, are gone. */
+    private void expectEnd(long first, long last, long ttl) {
+        open++;
+        events.after(ttl + bounds.lateness(), () -> {
+            open--;
+            var leases =
+                    requireNonNull(leader.process()).services().store().reader().currentLeases();
+            for (long lease = first; lease <= last; lease++) {
+                Violation.unless(
+                        leases.get(lease, 0) == null,
+                        "Progress: the lease %d of a dead holder exists %,d ms after its ttl; %s",
+                        lease,
+                        bounds.lateness() / MILLISECOND,
+                        load);
+            }
+        });
+    }
+
+    /** A holder can trust its lease only if the ttl covers a renewal's wait. */
+    private void grantAndRenew() {
+        long ttl = 2 * bounds.roundTrip() + random.below(5 * SECOND);
+        long lease = lastLease + 1;
+        grant(ttl, () -> keepRenewing(lease, ttl));
+    }
+
+    private void keepRenewing(long lease, long ttl) {
+        Moment sent = bounds.now();
+        Reply<Result> reply = answer(result -> {
+            bounds.checkBesideWrites("a renewal", sent);
+            Violation.unless(
+                    !((Renewed) result).leases().isEmpty(),
+                    "Progress: a live holder has lost the lease %d; %s",
+                    lease,
+                    load);
+            if (events.now() < end) {
+                long pause = Math.max(0, sent.time() + ttl / 3 - events.now());
+                events.after(pause, () -> keepRenewing(lease, ttl));
+            }
+        });
+        byte[] renewal = encode(new MvccCommand.Renew(List.of(lease)));
+        leader.offer(Input.Propose.urgent(renewal, MvccCommand.LEVEL, reply));
+    }
+
+    private static byte[] encode(Command command) {
+        return CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
+    }
+
+    /** Returns a reply that accepts no refusal. It calls {@code then} after the node's turn. */
+    private <T> Reply<T> answer(Consumer<T> then) {
+        open++;
+        return new Reply<>() {
+            @Override
+            public void done(T value) {
+                events.after(0, () -> {
+                    open--;
+                    then.accept(value);
+                });
+            }
+
+            @Override
+            public void refused(Refusal refusal) {
+                throw new Violation("Progress: a request was refused: " + refusal + "; " + load);
+            }
+        };
+    }
+
+    /** One connection to a node. */
+    private final class Client {
+        final long id = ++lastClient;
+        final int node;
+
+        /** The number of writes that the client waits for. */
+        int waiting;
+
+        Client(int node) {
+            this.node = node;
+        }
+    }
+
+    /** A put, which is sent when it is created. */
+    private final class Write implements Reply<Result> {
+        private final Client client;
+        private final Runnable next;
+        private final Sent sent;
+        private final boolean small;
+        private @Nullable Moment givenUp;
+        private boolean answered;
+
+        /** {@code next} runs when the client no longer waits for this write. */
+        Write(Client client, int bytes, Runnable next) {
+            this.client = client;
+            this.next = next;
+            small = bytes <= ProgressBounds.SMALL && client.waiting == 0;
+            client.waiting++;
+            open++;
+            byte[] command = encode(unconditional(new TransactionOp.Put(
+                    ("k" + client.id % 4).getBytes(UTF_8),
+                    new byte[bytes],
+                    TransactionOp.Expiry.NEVER,
+                    0,
+                    false)));
+            sent = bounds.sent(command.length);
+            if (client.node == 0) {
+                leader.offer(new Input.Propose(command, MvccCommand.LEVEL, 0, client.id, 0, this));
+            } else {
+                followers.get(client.node - 1).forward(client.id, command, this);
+            }
+        }
+
+        void giveUp() {
+            if (!answered) {
+                givenUp = bounds.now();
+                stopWaiting();
+            }
+        }
+
+        private void stopWaiting() {
+            client.waiting--;
+            bounds.left(sent);
+            events.after(MILLISECOND, next);
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return givenUp != null;
+        }
+
+        @Override
+        public void done(Result result) {
+            end();
+            bounds.finished(sent);
+        }
+
+        @Override
+        public void refused(Refusal refusal) {
+            Violation.unless(isAbandoned(), "Progress: a write was refused: %s; %s", refusal, load);
+            end();
+        }
+
+        private void end() {
+            answered = true;
+            open--;
+            if (givenUp != null) {
+                bounds.checkAbandoned(givenUp);
+                return;
+            }
+            if (small) {
+                bounds.checkSmall(sent);
+            }
+            bounds.checkOrder(sent);
+            stopWaiting();
+        }
+    }
+}

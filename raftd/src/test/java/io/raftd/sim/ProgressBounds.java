@@ -1,0 +1,136 @@
+package io.raftd.sim;
+
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks the bounds on waiting that {@code consensus.md} states, for each request of a
+ * {@link LoadRun}. It sees only what clients see, and takes no figure from the node's queues.
+ *
+ * <p>A wait is judged twice. The bytes of the writes that finish meanwhile show whether the order
+ * was fair. The time shows that the cluster did not stand idle, which the bytes alone would allow.
+ */
+final class ProgressBounds {
+    /** A write of at most this size is small. The writes of a crowd are larger. */
+    static final int SMALL = 1000;
+
+    private static final long LEAST_WINDOW = 512 << 10;
+    private static final long OVERTAKING = 2 << 20;
+    private static final long GRACE = 6 * SECOND;
+    private static final long NOTICING = 200 * MILLISECOND;
+
+    /** Beyond this many leases that run out together, the later ones get a second grace. */
+    private static final int LEASES_PER_ROUND = 32_768;
+
+    private final SimLoad load;
+    private final EventQueue events;
+
+    /** The bytes that are in the log at once: a window, and the write that overfills it. */
+    private final long turn;
+
+    /** The highest share of each bound that a request has used, in per cent. */
+    private final Map<String, Long> used = new TreeMap<>();
+
+    private long pendingBytes;
+    private long finishedBytes;
+
+    /** The time, and the bytes of all writes that had finished by then. */
+    record Moment(long time, long finishedBytes) {}
+
+    /** A write, and the bytes of all writes that were pending when it was sent. */
+    record Sent(Moment at, int bytes, long backlog) {}
+
+    ProgressBounds(SimLoad load, EventQueue events) {
+        this.load = load;
+        this.events = events;
+        turn = Math.max(LEAST_WINDOW, load.diskRate() * 2L / 5) + load.largestValue();
+    }
+
+    Moment now() {
+        return new Moment(events.now(), finishedBytes);
+    }
+
+    Sent sent(int bytes) {
+        pendingBytes += bytes;
+        return new Sent(now(), bytes, pendingBytes);
+    }
+
+    /** Takes a write out of the backlog, because it is answered or given up. */
+    void left(Sent write) {
+        pendingBytes -= write.bytes;
+    }
+
+    void finished(Sent write) {
+        finishedBytes += write.bytes;
+    }
+
+    /** Bound 1, for a write whose client waits for no other. */
+    void checkSmall(Sent write) {
+        check("a small write", write.at, 2 * turn);
+    }
+
+    /** Bound 2. */
+    void checkOrder(Sent write) {
+        check("a write", write.at, 2 * write.backlog + OVERTAKING + turn);
+    }
+
+    /** Bound 2, for a write that was given up: it is dropped, unless it is in the log by then. */
+    void checkAbandoned(Moment givenUp) {
+        check("an abandoned write", givenUp, 2 * turn + NOTICING * load.diskRate() / SECOND);
+    }
+
+    /** Bound 3: a renewal or a read waits only for what is in the log already. */
+    void checkBesideWrites(String what, Moment sent) {
+        check(what, sent, turn);
+    }
+
+    /** Returns the time that the log needs for one turn. */
+    long roundTrip() {
+        return timeFor(turn);
+    }
+
+    /** Bound 4: returns how long after its ttl the lease of a dead holder may still exist. */
+    long lateness() {
+        int rounds = 1 + load.leasesAtOnce() / LEASES_PER_ROUND;
+        return rounds * (GRACE + 2 * roundTrip());
+    }
+
+    /** Beside what is ahead of it, a request waits for the later writes that share its fsync. */
+    private void check(String what, Moment since, long bytesAhead) {
+        long allowedBytes = bytesAhead + turn;
+        long bytes = finishedBytes - since.finishedBytes;
+        long time = events.now() - since.time;
+        Violation.unless(
+                bytes <= allowedBytes && time <= timeFor(allowedBytes),
+                "Progress: %s has waited %,d ms for %,d bytes of others, but may wait %,d ms for"
+                        + " %,d; %s",
+                what,
+                time / MILLISECOND,
+                bytes,
+                timeFor(allowedBytes) / MILLISECOND,
+                allowedBytes,
+                load);
+        long share = Math.max(100 * bytes / allowedBytes, 100 * time / timeFor(allowedBytes));
+        used.merge(what, share, Math::max);
+    }
+
+    /**
+     * Returns the time that the hardware needs for these bytes, if the log takes them one window
+     * after the other. A window may have to wait for the fsync of the one before.
+     */
+    private long timeFor(long bytes) {
+        long fsyncs = 2 * (1 + bytes / LEAST_WINDOW);
+        return bytes * SECOND / load.diskRate()
+                + bytes * SECOND / load.linkRate()
+                + fsyncs * load.fsync()
+                + NOTICING;
+    }
+
+    /** Returns the highest share of each bound that a request has used, in per cent. */
+    Map<String, Long> used() {
+        return used;
+    }
+}
