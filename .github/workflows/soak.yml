@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [operator, simulations, autopilot processes etcd backups, storm shapes]
+        steps: [operator, simulations, autopilot processes etcd backups, storm shapes mixes]
     steps:
       - uses: actions/checkout@v4
         with:

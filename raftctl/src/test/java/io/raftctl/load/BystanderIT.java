@@ -8,23 +8,29 @@ import io.raftctl.load.Trial.Setting;
 import io.raftctl.sizes.SizedCluster;
 import io.raftctl.sizes.SizedCluster.Hardware;
 import io.raftd.fixture.LiveCluster;
+import io.raftd.fixture.Releases;
 import io.raftd.protocol.Endpoint;
 import io.raftd.testing.TestRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs each {@link Load} on three real nodes, beside a {@link Bystander}. {@link Trial} says what
- * must hold meanwhile. etcd's results are only printed.
+ * Overloads three real nodes, and checks that modest clients are still served. A {@link Mix} of
+ * writers and leases is drawn from a seed, and {@link MixTrial} judges it. The tests with the tag
+ * {@code load} run each heavy {@link Load} at full size, as {@link Trial} describes.
  */
-@Tag("load")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class BystanderIT {
     private static final String ETCD = System.getProperty("etcd.binary", "");
@@ -37,17 +43,72 @@ class BystanderIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
+    static LongStream fewSeeds() {
+        return seeds(TestRun.seed(1), 2);
+    }
+
+    static LongStream freshSeeds() {
+        return seeds(TestRun.freshSeed(), 30);
+    }
+
+    private static LongStream seeds(long first, int count) {
+        return LongStream.range(first, first + TestRun.scaled(count));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fewSeeds")
+    void everyClientOfAMixIsServedInTime(long seed) throws Exception {
+        MixTrial.Faults faults = run(Mix.random(seed), node -> Trial.CHECKOUT);
+        assertThat(faults).isEqualTo(new MixTrial.Faults(List.of(), List.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("freshSeeds")
+    @Tag("soak")
+    void everyClientOfManyMixesIsServedInTime(long seed) throws Exception {
+        everyClientOfAMixIsServedInTime(seed);
+    }
+
+    /** The older nodes keep no bounds on waiting, but all requests must succeed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("upgrade")
+    void mixIsServedBesideTheLastRelease(boolean olderLeads) throws Exception {
+        Mix mix = new Mix(
+                0,
+                3,
+                0,
+                Mix.NODES.stream()
+                        .map(node -> new Mix.Crowd(Api.ETCD, node, 70, 1, 16_000))
+                        .toList(),
+                300_000,
+                100);
+        MixTrial.Faults faults = run(
+                mix, node -> node.equals("n1") == olderLeads ? Releases.last() : Trial.CHECKOUT);
+        assertThat(faults.failed()).isEmpty();
+    }
+
+    private MixTrial.Faults run(Mix mix, Function<String, Path> checkouts) throws Exception {
+        TestRun.repeatWith("-Dseed=" + mix.seed() + " -Dscale=0");
+        try (var trial = new MixTrial(mix, checkouts, directory)) {
+            return trial.run();
+        }
+    }
+
     @Test
+    @Tag("load")
     void etcdApiAtAFollower() throws Exception {
         run(new Setting(Api.ETCD, false, keys(1_000_000)), Hardware.PLAIN);
     }
 
     @Test
+    @Tag("load")
     void etcdApiAtTheLeaderOnASlowLink() throws Exception {
         run(new Setting(Api.ETCD, true, keys(100_000)), Hardware.SLOW_LINK);
     }
 
     @Test
+    @Tag("load")
     void nativeApiOnASlowDisk() throws Exception {
         run(new Setting(Api.NATIVE, true, keys(1_000_000)), Hardware.SLOW_DISK);
     }

@@ -5,6 +5,7 @@ import static io.raftctl.sizes.SizedCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.Keys;
@@ -14,11 +15,14 @@ import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.LockRequest;
 import io.raftd.etcd.wire.LockResponse;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.PutResponse;
 import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.function.Executable;
 
@@ -40,6 +44,8 @@ interface StoreClient extends Closeable {
 
     void put(String key, int bytes) throws Exception;
 
+    CompletableFuture<?> putAsync(String key, int bytes);
+
     /** Reads the keys with this prefix, and returns their number. */
     int list(String prefix) throws Exception;
 
@@ -52,6 +58,11 @@ interface StoreClient extends Closeable {
         @Override
         public void put(String key, int bytes) {
             client.put(key, "x".repeat(bytes));
+        }
+
+        @Override
+        public CompletableFuture<?> putAsync(String key, int bytes) {
+            return client.async().put(key, "x".repeat(bytes));
         }
 
         @Override
@@ -87,6 +98,15 @@ interface StoreClient extends Closeable {
         @Override
         public void put(String key, int bytes) throws Exception {
             client.put(key, bytes);
+        }
+
+        @Override
+        public CompletableFuture<?> putAsync(String key, int bytes) {
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(copyFromUtf8(key))
+                    .setValue(ByteString.copyFrom(new byte[bytes]))
+                    .build();
+            return client.grpc().callAsync("/etcdserverpb.KV/Put", put, PutResponse.parser());
         }
 
         @Override
