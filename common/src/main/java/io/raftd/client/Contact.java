@@ -23,6 +23,8 @@ public record Contact(@Nullable String relay, Obstacle obstacle, boolean local) 
         SILENCE,
         /** The node and the client do not accept each other's credentials. */
         DENIAL,
-        ERROR
+        ERROR,
+        /** The node has answered BUSY, for example at its limit of connections. So it is up. */
+        BUSY
     }
 }

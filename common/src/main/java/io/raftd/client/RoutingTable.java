@@ -154,6 +154,7 @@ final class RoutingTable {
             Obstacle obstacle = switch (result) {
                 case OK -> Obstacle.NONE;
                 case DENIED -> Obstacle.DENIAL;
+                case BUSY -> Obstacle.BUSY;
                 default ->
                     result == ErrorCode.UNREACHABLE
                                     && (silent
@@ -166,6 +167,7 @@ final class RoutingTable {
                     route == Route.FOUND ? relay : null,
                     obstacle,
                     obstacle == Obstacle.DENIAL
+                            || obstacle == Obstacle.BUSY
                             || obstacle != Obstacle.NONE && route == Route.UNKNOWN);
         }
 

@@ -7,6 +7,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
+import io.raftctl.diagnosis.MemberAdvice;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.TimedReply;
@@ -141,6 +142,10 @@ public final class ClusterProbe implements Closeable {
                 .map(n -> new Failure.Endpoint(
                         n.address(), WireText.cause(String.valueOf(n.error()))))
                 .toList();
+        if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
+            return new Failure(code, "raftd runs, but is too busy to answer", endpoints)
+                    .withNext(MemberAdvice.WHEN_BUSY);
+        }
         for (NodeView node : view.nodes()) {
             // A node that refuses its clients knows best what to do.
             Advice refusal = WireText.advice(String.valueOf(node.error()));

@@ -48,8 +48,7 @@ public record WaitCondition(
             throw invalid(text, name, value);
         }
         return switch (name) {
-            case "leader" ->
-                new WaitCondition(name, null, "no leader", view -> view.leaderNode() != null);
+            case "leader" -> new WaitCondition(name, null, "no leader", WaitCondition::hasLeader);
             case HEALTHY ->
                 new WaitCondition(
                         name, null, "the cluster is not healthy", WaitCondition::isHealthy);
@@ -74,6 +73,12 @@ public record WaitCondition(
                 new WaitCondition(name, value, value + " has not caught up", new CaughtUp(value));
             default -> throw invalid(text, name, value);
         };
+    }
+
+    /** A leader that is too busy to give its status counts, because its followers name it. */
+    private static boolean hasLeader(ClusterView view) {
+        NodeView leader = view.leader() == null ? null : view.member(view.leader());
+        return leader != null && (leader.isReachable() || leader.isBusy());
     }
 
     /**

@@ -158,6 +158,9 @@ public record Findings(
                                 WireText.linkFailure(node.error()) == LinkFailure.REFUSED)) {
             message = "no node answers. raftd is not running at these addresses.";
             steps.add(Step.of("start the nodes, or check the addresses (raftctl -e)"));
+        } else if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
+            message = "raftd runs, but is too busy to answer. The cluster may still serve others.";
+            steps.add(MemberAdvice.WHEN_BUSY);
         } else {
             steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
             view.nodes().stream()

@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * another problem must be solved first.
  */
 public record MemberAdvice(ClusterView view) {
+    /**
+     * The step for a node that answers BUSY. Its refusal names the limit, and who has reached it.
+     */
+    public static final Step WHEN_BUSY =
+            Step.of("end the clients that crowd it, or ask again from another host");
+
     /** A node that has answered the leader within this time is still running. */
     private static final long RUNNING_MS = 500;
 
@@ -219,6 +225,9 @@ public record MemberAdvice(ClusterView view) {
         if (node.contact().obstacle() == Obstacle.DENIAL) {
             return List.of(Step.of("compare its certificate with yours:")
                     .command("tls", "show", node.address()));
+        }
+        if (node.isBusy()) {
+            return List.of(WHEN_BUSY);
         }
         List<Step> ofRefusal = WireText.advice(String.valueOf(node.error())).steps();
         if (!ofRefusal.isEmpty()) {

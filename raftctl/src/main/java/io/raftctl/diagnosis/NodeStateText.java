@@ -26,7 +26,7 @@ public final class NodeStateText {
         Status status = node.status();
         NodeView.Progress progress = node.progress();
         if (node.witness() != null) {
-            return "up, says " + node.witness();
+            return node.isBusy() ? "up, but busy" : "up, says " + node.witness();
         }
         if (JoinerView.inPlaceOf(node, view) != null) {
             return "empty disk";

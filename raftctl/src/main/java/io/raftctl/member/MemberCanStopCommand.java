@@ -6,6 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.StopCheck;
+import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
@@ -80,10 +81,13 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
             }
         }
         if (view.members().stream().anyMatch(member -> member.witness() != null)) {
+            Step next = view.members().stream().anyMatch(NodeView::isBusy)
+                    ? MemberAdvice.WHEN_BUSY
+                    : Step.of("run this command on a machine that reaches every node");
             return new Failure(
                             ErrorCode.REFUSED, "cannot tell whether " + node.name() + " can stop")
                     .withDetails(view.reasons().stream().map(Reason::message).toList())
-                    .withNext("run this command on a machine that reaches every node");
+                    .withNext(next);
         }
 
         List<Reason> reasons = view.reasons().stream()

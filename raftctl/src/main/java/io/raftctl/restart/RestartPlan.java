@@ -47,7 +47,9 @@ final class RestartPlan {
 
     /** Returns whether the node runs, but neither a direct nor a relayed connection leads to it. */
     static boolean lacksRelay(NodeView node) {
-        return node.witness() != null && node.contact().obstacle() != Obstacle.DENIAL;
+        return node.witness() != null
+                && !node.isBusy()
+                && node.contact().obstacle() != Obstacle.DENIAL;
     }
 
     /** Returns the members that are left: those that are down, learners, followers, the leader. */

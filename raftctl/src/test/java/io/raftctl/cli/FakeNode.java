@@ -42,6 +42,7 @@ public final class FakeNode extends ScriptedNode {
 
     private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
     private volatile @Nullable String denial;
+    private volatile ErrorCode refusal = ErrorCode.DENIED;
     private final AtomicInteger ignored = new AtomicInteger();
 
     /** Starts to listen on {@code port}. Port 0 picks any free port. */
@@ -60,6 +61,12 @@ public final class FakeNode extends ScriptedNode {
     /** Makes the node deny new connections with this message. */
     public void deny(String message) {
         denial = message;
+    }
+
+    /** Makes the node refuse new connections, as it does at its limit. */
+    public void crowd() {
+        refusal = ErrorCode.BUSY;
+        denial = "too many connections: 9 of 9 are in use; next: raftctl doctor";
     }
 
     public String id() {
@@ -121,7 +128,7 @@ public final class FakeNode extends ScriptedNode {
             return;
         }
         if (denial != null) {
-            exchange.refuse(ErrorCode.DENIED, denial);
+            exchange.refuse(refusal, denial);
         } else {
             exchange.welcome((Welcome) filter.apply(cluster.welcome(this)));
         }

@@ -123,6 +123,16 @@ class RestartCommandTest {
     }
 
     @Test
+    void busyMemberIsNotTakenForOneThatIsDown() {
+        cluster.node(3).crowd();
+        var ended = cluster.cli().run("restart", "--yes", "--", "r", "{id}");
+        assertThat(ended.err())
+                .contains("n3 cannot be asked: too many connections")
+                .doesNotContain("start n3");
+        assertThat(ended.exit()).isEqualTo(6);
+    }
+
+    @Test
     void saysThatNoMemberRelays() {
         cluster.node(3).close();
         cluster.on(OpCase.STATUS, (node, request, body) -> {

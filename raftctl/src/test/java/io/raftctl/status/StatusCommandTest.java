@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the table and JSON output of {@code raftctl status} against a fake cluster. */
 class StatusCommandTest {
@@ -157,6 +159,53 @@ class StatusCommandTest {
         }
         assertThat(cluster.cli().run("member", "can-stop", "n3").err())
                 .contains("cannot tell whether n3 can stop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "12", "23"})
+    void nodeThatRefusesTheConnectionAsBusyIsUp(String crowded) {
+        crowded.chars().forEach(digit -> cluster.node(digit - '0').crowd());
+        for (String verb : List.of("status", "health", "doctor")) {
+            assertThat(cluster.cli().run(verb).out())
+                    .startsWith("degraded: leader n1, term 7; 3 of 3 voters up")
+                    .contains("is up, but too busy to give its status: too many connections")
+                    .doesNotContain("recover", "start raftd", "network");
+        }
+        assertThat(cluster.cli().run("wait", "leader", "--timeout", "5s").exit())
+                .isZero();
+        assertThat(cluster.cli().run("member", "can-stop", "n3").err())
+                .contains("cannot tell whether n3 can stop");
+    }
+
+    @Test
+    void busyNodesAreNoLostQuorumEvenIfTheOthersKnowNoLeader() {
+        Status.Builder follower = cluster.node(3).status().clearLeader();
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> node.id().equals("n3")
+                        ? Answer.of(Response.newBuilder().setStatus(follower))
+                        : Answer.failed(ErrorCode.BUSY, "too many requests"));
+        assertThat(cluster.cli().run("doctor").out())
+                .contains("NO_LEADER")
+                .doesNotContain("NO_QUORUM", "recover", "start raftd");
+    }
+
+    @Test
+    void busyNodeToWhichNobodyIsConnectedIsNoSpareVoter() {
+        cluster.node(2).crowd();
+        cluster.node(1).crowd();
+        Status.Builder follower = cluster.node(3).status().addProblems("n2: no answer");
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder().setStatus(follower)));
+        assertThat(cluster.cli().run("status").out()).contains("3 of 3 voters up, can lose none");
+    }
+
+    @Test
+    void saysThatRaftdRunsIfAllNodesAreBusy() {
+        List.of(1, 2, 3).forEach(number -> cluster.node(number).crowd());
+        var ended = cluster.cli().run("doctor");
+        assertThat(ended.out() + ended.err()).contains("raftd runs").doesNotContain("VPN");
     }
 
     @Test
@@ -347,10 +396,10 @@ class StatusCommandTest {
         cluster.on(
                 Request.OpCase.STATUS,
                 (node, request, body) -> node.id().equals("n2")
-                        ? Answer.failed(ErrorCode.BUSY, "too much is waiting")
+                        ? Answer.failed(ErrorCode.FAILED, "it is broken")
                         : Answer.of(Response.newBuilder().setStatus(node.status())));
         assertThat(cluster.cli().run("status").out())
-                .contains("degraded: ", "\nn2 is unreachable: too much is waiting");
+                .contains("degraded: ", "\nn2 is unreachable: it is broken");
     }
 
     @Test

@@ -169,17 +169,21 @@ final class ClusterViewBuilder {
                 : new Claim(newest);
     }
 
-    /** Returns a node that is connected to a member which only this machine fails to reach. */
+    /**
+     * Returns a node that is connected to a member which only this machine fails to reach. A member
+     * that has answered BUSY is its own witness if it has no other.
+     */
     private @Nullable String witness(MemberInfo member) {
         Sighting attempt = sightingAt(member);
         if (answer(member) != null || attempt == null || !attempt.contact().local()) {
             return null;
         }
+        boolean busy = attempt.contact().obstacle() == Contact.Obstacle.BUSY;
         return own.stream()
                 .filter(status -> isConnected(status, member))
                 .map(Status::getNode)
                 .findFirst()
-                .orElse(null);
+                .orElse(busy ? member.getNode() : null);
     }
 
     /** A node lists the members to which it has no connection, each as "ID: cause". */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason why the node is unreachable, or another problem with the node
  * @param progress the replication progress, or null if no leader answered
  * @param transfer the snapshot transfer to the node, or null if none is in progress
- * @param witness a member that is connected to the node although this machine is not, or null
+ * @param witness a member that is connected to the node although this machine is not, or null. A
+ *     member that {@link #isBusy} is its own witness if it has no other.
  * @param inPlace whether the node is known to answer at {@code address}, whatever it advertises
  */
 public record NodeView(
@@ -126,6 +127,11 @@ public record NodeView(
 
     public boolean isReachable() {
         return status != null;
+    }
+
+    /** Returns whether the node has answered BUSY instead of giving its status. */
+    public boolean isBusy() {
+        return status == null && contact.obstacle() == Contact.Obstacle.BUSY;
     }
 
     /** Returns whether the node runs, by its own word or a witness's, and is not cut off. */

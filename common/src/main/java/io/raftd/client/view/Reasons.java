@@ -48,6 +48,9 @@ final class Reasons {
             checkWrites();
         } else if (quorum.isThere()) {
             add(Code.NO_LEADER, null, "enough voters are up, but they have not elected a leader");
+        } else if (view.voters().surplus(node -> node.isBusy() || node.isUp()) >= 0
+                && view.members().stream().anyMatch(NodeView::isBusy)) {
+            add(Code.NO_LEADER, null, "enough voters are up, but those that answer know no leader");
         } else {
             add(
                     Code.NO_QUORUM,
@@ -212,7 +215,13 @@ final class Reasons {
         boolean joined = status != null && !status.getCluster().isEmpty();
         // The leader invites a new learner only once its addition is committed.
         boolean uninvited = !joined && !node.isVoter() && !view.hasCommittedMembers();
-        if (node.witness() != null) {
+        if (node.isBusy()) {
+            add(
+                    Code.UNREACHABLE,
+                    node.id(),
+                    node.name() + " is up, but too busy to give its status: "
+                            + WireText.cause(String.valueOf(node.error())));
+        } else if (node.witness() != null) {
             add(
                     Code.UNREACHABLE,
                     node.id(),

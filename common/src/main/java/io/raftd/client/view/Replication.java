@@ -39,7 +39,8 @@ record Replication(ClusterView view, long maxLag) {
                         && status.getDiskFreeBytes() < NO_ROOM_BYTES) {
             return Fitness.DISK_FULL;
         }
-        if (!node.isUp()) {
+        // A busy node runs, but only another's word shows that it takes part.
+        if (!node.isUp() || node.isBusy() && node.name().equals(node.witness())) {
             return Fitness.SILENT;
         }
         if (node.isRebuilding()) {
