@@ -36,7 +36,8 @@
  *                                   state may exceed its size limit (see UpgradeGrace)
  *   .member-limits                  the state limits that the other members last reported
  *   .rights-revision                how recent the users and roles must be before they count
- *   .log-rewritten                  empty; a repair of lost files may have left a gap
+ *   .log-rewritten                  empty; a repair of lost files may have left a gap or an
+ *                                   overlap
  *   .ballast                        zeros that hold space for the log; it may be deleted
  *   identity                        the directory's format, node id, disk id, cluster id and parent
  *                                   cluster; whether the replica is removed or rebuilding

@@ -27,6 +27,28 @@ public final class DamagedFiles {
         }
     }
 
+    /**
+     * Sets aside a copy of a file that a rename is about to replace. The copy is only for a person
+     * to examine, so there is none if the file is missing or unreadable, or if space is short.
+     */
+    public static void keepCopy(DataFiles files, String file) throws IOException {
+        setAside(files, List.of());
+        files.release(file);
+        DataFiles.Stat found = files.stat(file);
+        if (found == null || files.freeBytes() < 2 * found.size()) {
+            return;
+        }
+        String copy = DirectoryLayout.DAMAGED + file.substring(file.indexOf('/'));
+        try {
+            files.create(copy);
+            FileMove.copy(files, file, copy);
+            files.release(copy);
+        } catch (IOException incomplete) {
+            clear(files);
+        }
+        files.fsyncDirectory(DirectoryLayout.DAMAGED);
+    }
+
     /** Deletes the files that were set aside. Two threads may ask for that at once. */
     public static synchronized void clear(DataFiles files) throws IOException {
         for (String name : files.list(DirectoryLayout.DAMAGED)) {

@@ -55,7 +55,10 @@ public record Defect(
          * A write interrupted by a crash. It was never acknowledged, and the next start removes it.
          */
         TORN,
-        /** A file left by an operation that a crash interrupted. The next start removes it. */
+        /**
+         * A file left by an operation that a crash interrupted, or its end from an offset above 0.
+         * The next start removes it.
+         */
         LEFTOVER,
         /** Durable bytes have changed or are missing. The directory must not be used. */
         DAMAGE,

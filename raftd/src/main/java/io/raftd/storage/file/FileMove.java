@@ -33,7 +33,7 @@ public final class FileMove {
         }
     }
 
-    private static void copy(DataFiles files, String from, String to) throws IOException {
+    static void copy(DataFiles files, String from, String to) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
         for (long at = 0; files.read(from, at, buffer.clear()) > 0; at += buffer.limit()) {
             files.write(to, at, buffer.flip());

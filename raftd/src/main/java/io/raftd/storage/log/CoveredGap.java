@@ -1,19 +1,25 @@
 package io.raftd.storage.log;
 
+import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the gap that a crash in the repair of lost files has left in the log, if the newest
- * snapshot covers it. Nothing is lost then, so the log begins after the gap. Any other gap is
- * damage.
+ * Recognizes what a crash in the repair of lost files has left in the log. The repair creates an
+ * empty file, its mark. While that exists, two things are not damage:
+ *
+ * <ul>
+ *   <li>A gap that the newest snapshot covers. Nothing is lost, so the log begins after the gap.
+ *   <li>A segment that begins within the one before it. The older one counts only up to there.
+ * </ul>
  */
 public record CoveredGap(FailStopFiles disk, LogStart start) {
     private static final String MARK = DirectoryLayout.LOG_REWRITTEN;
 
-    /** Records that a repair has made the end of the log complete, unless the disk is full. */
+    /** Creates the mark, unless the disk is full. The end of the log must not be missing. */
     public static void expect(FailStopFiles disk) {
         if (disk.tryCreate(MARK)) {
             disk.fsyncDirectory("");
@@ -36,32 +42,54 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
         int before = 0;
         for (int i = 1; i < names.size(); i++) {
             long first = DirectoryLayout.firstIndexOfSegment(names.get(i));
-            End end = first <= start.latest() ? end(names.get(i - 1)) : null;
-            if (end == null || end.nextIndex > start.latest()) {
+            if (first > start.latest()) {
                 break;
             }
-            if ((end.broken || end.nextIndex != first) && header(names.get(i)) != null) {
+            if (!endsAt(names.get(i - 1), first) && beginsValidly(names.get(i))) {
                 before = i;
             }
         }
         return before;
     }
 
-    private record End(long nextIndex, boolean broken) {}
+    /** Returns whether this segment may begin within the one before it. */
+    boolean mayOverlap(String name) {
+        return disk.stat(MARK) != null && beginsValidly(name);
+    }
 
-    /** Returns where the valid part of a segment ends. */
-    private End end(String name) {
+    /** Returns whether a segment is readable and valid, and ends just before an index. */
+    private boolean endsAt(String name, long next) {
+        return isReadableAnd(() -> scan(name, next));
+    }
+
+    private boolean beginsValidly(String name) {
+        return isReadableAnd(() -> header(name) != null);
+    }
+
+    /** A read error may be what the repair was about, so it counts like damage. */
+    private static boolean isReadableAnd(BooleanSupplier test) {
+        try {
+            return test.getAsBoolean();
+        } catch (StorageFailure unreadable) {
+            if (!unreadable.isRepeatable()) {
+                throw unreadable;
+            }
+            return false;
+        }
+    }
+
+    private boolean scan(String name, long next) {
         long bytes = disk.size(file(name));
         SegmentHeader header = header(name);
         if (header == null) {
-            return new End(0, true);
+            return false;
         }
         SegmentScanner scanner = new SegmentScanner(disk, header, header.start(), bytes);
         SegmentScanner.Found found;
         do {
             found = scanner.next();
         } while (found != SegmentScanner.Found.NOTHING);
-        return new End(scanner.index(), !scanner.rest().zeros());
+        return scanner.index() == next && scanner.rest().zeros();
     }
 
     /** Returns null unless the header is valid, and belongs to this file and cluster. */

@@ -152,11 +152,10 @@ public final class LogRecovery implements LogVisitor {
         disk.fsyncDirectory(DirectoryLayout.LOG);
         for (Defect defect : unfinished) {
             notes.add(defect + "; removed");
-            if (defect.kind() == Kind.LEFTOVER) {
+            if (defect.kind() == Kind.LEFTOVER && defect.offset() == 0) {
                 disk.delete(defect.file());
             } else {
-                disk.truncate(defect.file(), defect.offset());
-                newest().allocate(defect.offset());
+                cut(defect.file(), defect.offset());
             }
         }
         Segment newest = newest();
@@ -171,6 +170,17 @@ public final class LogRecovery implements LogVisitor {
         disk.fsyncDirectory(DirectoryLayout.LOG);
         CoveredGap.forget(disk);
         return segments;
+    }
+
+    /** Shortens a segment. Only the caller may fsync the newest, once it has rewritten its end. */
+    private void cut(String file, long size) {
+        disk.truncate(file, size);
+        if (!file.equals(newest().file())) {
+            disk.fsync(file);
+        }
+        segments.stream()
+                .filter(segment -> segment.file().equals(file))
+                .forEach(segment -> segment.allocate(size));
     }
 
     public LogSummary summary() {

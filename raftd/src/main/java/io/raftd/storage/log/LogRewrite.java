@@ -3,28 +3,36 @@ package io.raftd.storage.log;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.LogTail;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.Segment.Slot;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the lost end of a running node's log by one new segment, with the entries that the node
- * has in memory.
+ * Replaces the lost segments of a running node's log, as far as the node has their entries in
+ * memory or can still read them.
  *
- * <p>The segment is published before anything is deleted, and ends with the last durable entry. So
- * from then on a start never finds a log that is merely shorter: it finds all entries, or a gap,
- * which is damage.
+ * <p>Each lost segment gets a new one with the same end, newest first. So from the first rename on,
+ * a start never finds a log that is merely shorter: it finds all entries, or a gap. A new segment
+ * that begins where the lost one does takes its name. Otherwise the lost file stays, because a
+ * start may be able to read the entries that only it has (see {@link CoveredGap}).
+ *
+ * @param segments the log's own list, which gets each new segment as soon as that has its name
  */
-record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTail tail) {
+record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, LogTail tail) {
     private static final int COPY_BYTES = 256 << 10;
 
-    /** Returns the segments from the last gap on, or none if the disk is full. */
-    List<Segment> run(long neededFrom) {
+    /** Leaves the segments from the last gap on in the list. Returns false if the disk is full. */
+    boolean run(long neededFrom) {
+        DataFiles.Stat newest = disk.stat(newest().file());
+        if (newest != null && newest.size() >= newest().tail()) {
+            // A start might accept these files, and must still do so once two of them overlap.
+            CoveredGap.expect(disk);
+        }
         if (log.firstIndex() <= neededFrom && neededFrom < tail.firstIndex()) {
             try {
                 return restoreFrom(neededFrom);
@@ -32,7 +40,7 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
                 if (!unreadable.isRepeatable()) {
                     throw unreadable;
                 }
-                if (old.stream()
+                if (segments.stream()
                         .filter(Segment::isLost)
                         .allMatch(each -> each.watch().isDamaged())) {
                     // Memory lacks these entries, so the files stay as they are for a recovery.
@@ -44,38 +52,49 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
         return restoreFrom(tail.firstIndex());
     }
 
-    private List<Segment> restoreFrom(long index) {
-        Segment lost = old.stream()
-                .filter(each -> each.isLost()
-                        && (each.nextIndex() > index || each == old.get(old.size() - 1)))
-                .findFirst()
-                .orElse(null);
-        if (lost == null) {
-            return fromLastGap(old);
-        }
-        long start = start(lost, index);
-        Segment fresh = publish(start);
-        if (fresh == null) {
-            return List.of();
-        }
-        List<Segment> left = new ArrayList<>();
-        for (Segment each : old) {
-            if (each.firstIndex() < start) {
-                left.add(each);
-            } else if (each.firstIndex() > start) {
-                disk.delete(each.file());
+    private boolean restoreFrom(long index) {
+        for (Segment each : segments) {
+            if (each.isLost() && !mustRead(each, index)) {
+                // A deleted file keeps its space while it is open.
+                disk.release(each.file());
             }
         }
-        disk.fsyncDirectory(DirectoryLayout.LOG);
-        left.add(fresh);
-        return fromLastGap(left);
+        // The segments after this one have no durable entry, and go if it or one of them is lost.
+        int lastDurable = (int) segments.stream()
+                        .filter(each -> each.firstIndex() <= tail.nextIndex())
+                        .count()
+                - 1;
+        boolean endIsLost = segments.stream().skip(lastDurable).anyMatch(Segment::isLost);
+        for (int i = lastDurable; i >= 0; i--) {
+            Segment lost = segments.get(i);
+            if (lost.isLost() && (i == lastDurable || lost.nextIndex() > index)) {
+                long end = i == lastDurable ? tail.nextIndex() : lost.nextIndex();
+                if (!replace(i, start(lost, index), end)) {
+                    return false;
+                }
+            }
+        }
+        while (endIsLost && newest().firstIndex() > tail.nextIndex()) {
+            disk.delete(newest().file());
+            disk.fsyncDirectory(DirectoryLayout.LOG);
+            segments.remove(segments.size() - 1);
+        }
+        dropThroughLastGap();
+        return true;
+    }
+
+    /** Returns whether a segment has entries from an index on that are not in memory. */
+    private boolean mustRead(Segment segment, long index) {
+        return Math.max(index, segment.firstIndex())
+                < Math.min(tail.firstIndex(), segment.nextIndex());
+    }
+
+    private Segment newest() {
+        return segments.get(segments.size() - 1);
     }
 
     /** Returns where the new segment begins. A file that can be read again is copied whole. */
     private long start(Segment lost, long index) {
-        if (lost.firstIndex() > tail.nextIndex()) {
-            return index;
-        }
         boolean whole =
                 index <= lost.firstIndex() || index < lost.nextIndex() && hasRecovered(lost);
         return whole ? lost.firstIndex() : index;
@@ -93,13 +112,13 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
         }
     }
 
-    private List<Segment> fromLastGap(List<Segment> segments) {
+    private void dropThroughLastGap() {
         int first = segments.size() - 1;
         while (first > 0 && leadsTo(segments.get(first - 1), segments.get(first).header())) {
             first--;
         }
         segments.subList(0, first).forEach(each -> disk.release(each.file()));
-        return segments.subList(first, segments.size());
+        segments.subList(0, first).clear();
     }
 
     private static boolean leadsTo(Segment segment, SegmentHeader next) {
@@ -108,43 +127,48 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> old, LogTa
                 && segment.chain() == next.chain();
     }
 
-    /** Writes the entries from an index on as a segment. Returns null if the disk is full. */
-    private @Nullable Segment publish(long start) {
+    /**
+     * Writes the entries from {@code start} to before {@code end} as a segment that replaces or
+     * follows the one at a position in the list. Returns false if the disk is full.
+     */
+    private boolean replace(int position, long start, long end) {
         LogTail rest = tail.from(Math.max(start, tail.firstIndex()));
         Slot place = start < rest.firstIndex()
                 ? log.place(start)
                 : new Slot(start, 0, rest.previousCrc(), rest.previousTerm());
-        if (start == rest.firstIndex()) {
-            // A deleted file keeps its space while it is open.
-            old.stream().filter(Segment::isLost).forEach(each -> disk.release(each.file()));
-        }
         // Only a log that was reset may lack the cluster's first entry.
         SegmentHeader header = log.header(place, tail.nextIndex() == 1);
         String temporary = header.file() + SegmentedLog.TEMP_SUFFIX;
         if (!disk.tryCreate(temporary)) {
-            return null;
+            return false;
         }
         Segment fresh = new Segment(header, 0, new SegmentWatch(disk, header.file(), temporary));
-        if (!fill(temporary, fresh, rest)) {
+        if (!fill(temporary, fresh, end)) {
             disk.delete(temporary);
-            return null;
+            return false;
         }
         disk.fsync(temporary);
         disk.rename(temporary, header.file());
         disk.fsyncDirectory(DirectoryLayout.LOG);
-        return fresh;
+        if (start == segments.get(position).firstIndex()) {
+            segments.set(position, fresh);
+        } else {
+            segments.add(position + 1, fresh);
+        }
+        return true;
     }
 
-    private boolean fill(String file, Segment fresh, LogTail rest) {
+    private boolean fill(String file, Segment fresh, long end) {
         boolean fits = write(file, fresh, fresh.header().encode());
-        while (fits && fresh.nextIndex() < rest.nextIndex()) {
-            List<Entry> entries = fresh.nextIndex() < rest.firstIndex()
+        while (fits && fresh.nextIndex() < end) {
+            List<Entry> entries = fresh.nextIndex() < tail.firstIndex()
                     ? log.read(fresh.nextIndex(), COPY_BYTES).stream()
-                            .filter(entry -> entry.index() < rest.firstIndex())
+                            .filter(entry -> entry.index() < tail.firstIndex())
                             .toList()
-                    : rest.from(fresh.nextIndex()).entries();
+                    : tail.from(fresh.nextIndex()).entries();
+            long wanted = Math.min(entries.size(), end - fresh.nextIndex());
             ByteArrayOutputStream records = new ByteArrayOutputStream();
-            for (int i = 0; i < entries.size() && records.size() < COPY_BYTES; i++) {
+            for (int i = 0; i < wanted && records.size() < COPY_BYTES; i++) {
                 Entry entry = entries.get(i);
                 fresh.add(entry, fresh.tail());
                 records.write(entry.buffer(), entry.offset(), entry.length());

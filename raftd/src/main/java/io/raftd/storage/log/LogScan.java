@@ -63,14 +63,19 @@ public final class LogScan {
             }
         }
         skipObsolete(segments);
+        CoveredGap repair = new CoveredGap(disk, logStart);
         skip(
-                segments.subList(0, new CoveredGap(disk, logStart).segmentsBefore(segments)),
+                segments.subList(0, repair.segmentsBefore(segments)),
                 "comes before a gap that the snapshot covers");
         for (int i = 0; i < segments.size(); i++) {
             if (i == 0) {
                 expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.get(0)));
             }
-            scan(segments.get(i), i == segments.size() - 1);
+            boolean newest = i == segments.size() - 1;
+            long limit = !newest && repair.mayOverlap(segments.get(i + 1))
+                    ? DirectoryLayout.firstIndexOfSegment(segments.get(i + 1))
+                    : Long.MAX_VALUE;
+            scan(segments.get(i), newest, limit);
         }
     }
 
@@ -107,7 +112,8 @@ public final class LogScan {
         return DirectoryLayout.LOG + "/" + name;
     }
 
-    private void scan(String name, boolean newest) {
+    /** Scans a segment. Its entries from the index {@code limit} on are left over from a repair. */
+    private void scan(String name, boolean newest, long limit) {
         String file = file(name);
         long bytes = disk.size(file);
         @Nullable String gap = gap(DirectoryLayout.firstIndexOfSegment(name));
@@ -134,8 +140,11 @@ public final class LogScan {
         visitor.segment(header, bytes);
         term = header.previousTerm();
         SegmentScanner scanner = new SegmentScanner(disk, header, header.start(), bytes);
-        records(file, scanner);
-        @Nullable Defect broken = classifyTail(file, scanner, newest);
+        records(file, scanner, limit);
+        @Nullable
+        Defect broken = scanner.index() == limit
+                ? overlap(file, scanner)
+                : classifyTail(file, scanner, newest);
         if (broken != null) {
             visitor.defect(broken);
         }
@@ -193,8 +202,12 @@ public final class LogScan {
         return null;
     }
 
-    private void records(String file, SegmentScanner scanner) {
-        for (Found found = scanner.next(); found != Found.NOTHING; found = scanner.next()) {
+    private void records(String file, SegmentScanner scanner, long limit) {
+        while (scanner.index() < limit) {
+            Found found = scanner.next();
+            if (found == Found.NOTHING) {
+                break;
+            }
             if (found == Found.MARK) {
                 visitor.mark(scanner.mark(), scanner.position() - FsyncMark.BYTES);
                 continue;
@@ -218,6 +231,16 @@ public final class LogScan {
             visitor.record(entry, position);
         }
         visitor.end(scanner.position());
+    }
+
+    /**
+     * Describes the rest of a segment whose successor begins here, or returns null if it is empty.
+     */
+    private static @Nullable Defect overlap(String file, SegmentScanner scanner) {
+        String reason = "the next segment replaces this one from index " + scanner.index() + " on";
+        return scanner.rest().zeros()
+                ? null
+                : new Defect(Kind.LEFTOVER, file, scanner.position(), reason);
     }
 
     /** Returns whether the entry has the snapshot's index and term but a different checksum. */

@@ -537,18 +537,14 @@ public final class SegmentedLog {
      * part of this log.
      */
     public boolean rewrite(LogTail tail, long neededFrom) {
-        LogRewrite rewrite = new LogRewrite(disk, this, List.copyOf(segments), tail);
-        List<Segment> intact = rewrite.run(neededFrom);
-        if (intact.isEmpty()) {
-            return false;
-        }
-        segments.clear();
-        segments.addAll(intact);
-        segmentsChanged();
         batch.clear();
         endsWithMark = false;
-        idle();
-        return true;
+        boolean fits = new LogRewrite(disk, this, segments, tail).run(neededFrom);
+        segmentsChanged();
+        if (fits) {
+            idle();
+        }
+        return fits;
     }
 
     /** Returns the place just before a stored entry. */

@@ -173,6 +173,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String temporary = file + TEMP_SUFFIX;
         checkOpen();
         Snapshot written;
+        // A start may still get along with that file, so it stays until the new one has its name.
+        String unsound;
         meter.begin(SnapshotStep.WRITING, state.estimatedBytes());
         try {
             room.snapshotReached(0);
@@ -184,10 +186,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
             state.writeTo(out);
             written = out.end();
-            if (last != null && last.equals(damaged) && !maybeSound) {
-                files.fsync(temporary);
-                DamagedFiles.setAside(
-                        files, List.of(SnapshotHeader.file(last.index(), last.term())));
+            unsound = last != null && last.equals(damaged) && !maybeSound ? file(last) : null;
+            if (file.equals(unsound)) {
+                DamagedFiles.keepCopy(files, file);
             }
             publish(temporary, file);
         } catch (IOException e) {
@@ -199,6 +200,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         }
         keep(written);
         damaged = null;
+        if (unsound != null && !unsound.equals(file)) {
+            DamagedFiles.setAside(files, List.of(unsound));
+        }
         return written;
     }
 

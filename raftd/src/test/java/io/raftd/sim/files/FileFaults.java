@@ -5,6 +5,7 @@ import io.raftd.sim.files.CrashPoints.Point;
 import io.raftd.storage.file.DataFiles;
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which operations of a disk crash or fail. */
@@ -20,6 +21,7 @@ public final class FileFaults {
     private long killAt = Long.MAX_VALUE;
     private @Nullable Point killAtNext;
     private Set<Operation> failing = Set.of();
+    private Predicate<String> unreadable = file -> false;
     private Runnable onFailure = () -> {};
     private boolean failed;
     private boolean forgetsFsyncs;
@@ -70,6 +72,11 @@ public final class FileFaults {
         onFailure = callback;
     }
 
+    /** Makes each read of the files with a matching name fail, also of those created later. */
+    public void failReads(Predicate<String> files) {
+        unreadable = files;
+    }
+
     /** Sets whether every fsync fails. */
     public void failFsyncs(boolean fails) {
         fail(fails ? Set.of(Operation.FSYNC, Operation.FSYNC_DIRECTORY) : Set.of(), () -> {});
@@ -104,7 +111,7 @@ public final class FileFaults {
         if (operation != Operation.READ && dies(operation, file)) {
             throw new Crash();
         }
-        if (failing.contains(operation)) {
+        if (failing.contains(operation) || operation == Operation.READ && unreadable.test(file)) {
             failed = true;
             onFailure.run();
             throw new IOException(file + ": Input/output error");
