@@ -326,6 +326,11 @@ final class Daemon {
         return lostFiles;
     }
 
+    /** See {@link DataDirectory#snapshotWrittenBytes}. Any thread may call this. */
+    long snapshotBytes() {
+        return storage.snapshotWrittenBytes();
+    }
+
     /** See {@link Node#isRepairing}. Any thread may call this. */
     boolean isRepairing() {
         return repairing;

@@ -58,6 +58,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -73,11 +75,8 @@ import org.slf4j.event.Level;
 final class Service {
     private static final Logger log = LoggerFactory.getLogger(Service.class);
 
-    /**
-     * The time allowed for a graceful stop. The process must exit within five seconds of a signal,
-     * unless it is writing lost files anew.
-     */
-    private static final long STOP_MS = 4500;
+    /** How long a stop's last words and the removal of its pid file may take, in ms. */
+    private static final long EXIT_MS = 450;
 
     private final DaemonConfig config;
     private final String version;
@@ -358,13 +357,14 @@ final class Service {
     private void stop(ExitCode atOnce) {
         Daemon running = daemon;
         if (running == null) {
+            haltAfter(StopLimit.STEP_MS, ExitCode.STOPPED);
             haltEarly();
             return;
         }
         if (stopping.get()) {
             exit.complete(atOnce);
         } else if (isSafeStopWanted()) {
-            await(running, running.checkFiles(), () -> stopIfSafe(running));
+            await(running, running.checkFiles(), elapsedMs -> stopIfSafe(running));
         } else if (!beginStop(running)) {
             exit.complete(atOnce);
         }
@@ -380,10 +380,10 @@ final class Service {
     }
 
     private void stopIfSafe(Daemon running) {
-        LostFiles lost = running.lostFiles();
-        if (lost.isBeyondRepair()) {
-            log.warn("refused raftd stop: {}", lost.text());
-            note(old -> old.object(lost.text()));
+        String loss = unsaved(running);
+        if (loss != null) {
+            log.warn("refused raftd stop: {}", loss);
+            note(old -> old.object(loss));
         } else {
             beginStop(running);
         }
@@ -395,11 +395,14 @@ final class Service {
             return false;
         }
         monitors.forEach(NodeMonitor::stopping);
-        await(running, running.stop(), () -> {
-            LostFiles lost = running.lostFiles();
-            if (lost.isBeyondRepair()) {
-                note(old -> old.reach(Phase.STOPPING).object(lost.text()));
-                exit.completeExceptionally(ExitException.incomplete(lost.text()));
+        await(running, running.stop(), elapsedMs -> {
+            String loss = unsaved(running);
+            haltAfter(
+                    Math.max(StopLimit.STEP_MS - elapsedMs, 0) + EXIT_MS,
+                    loss == null ? ExitCode.STOPPED : ExitCode.CORRUPT);
+            if (loss != null) {
+                note(old -> old.reach(Phase.STOPPING).object(loss));
+                exit.completeExceptionally(ExitException.incomplete(loss));
             } else {
                 exit.complete(ExitCode.STOPPED);
             }
@@ -408,20 +411,51 @@ final class Service {
         return true;
     }
 
-    /** Runs {@code then} on a new thread once a step of a stop has ended, or has taken too long. */
-    private void await(Daemon running, CompletableFuture<Void> step, Runnable then) {
-        step.copy().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
-            if (late != null && running.isRepairing()) {
+    /** Says what the next start would lack if the node ended now, or returns null. */
+    private static @Nullable String unsaved(Daemon running) {
+        LostFiles lost = running.lostFiles();
+        if (lost.isBeyondRepair()) {
+            return lost.text();
+        }
+        if (!running.isRepairing()) {
+            return null;
+        }
+        return (lost.text().isEmpty() ? "the snapshot may be damaged" : lost.text())
+                + "; the repair hangs or is too slow";
+    }
+
+    /**
+     * Waits for a step of a stop for as long as {@link StopLimit} allows, and then passes the time
+     * that has gone by, in ms, to {@code then}. Both happen on a new thread.
+     */
+    private void await(Daemon running, CompletableFuture<Void> step, LongConsumer then) {
+        Ticker clock = Ticker.systemTicker();
+        long start = clock.nanoTime();
+        LongSupplier elapsedMs = () -> TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - start);
+        Runnable waiting = () -> {
+            StopLimit limit = new StopLimit(running.snapshotBytes());
+            while (!step.handle((done, failure) -> true)
+                    .completeOnTimeout(false, StopLimit.STEP_MS, TimeUnit.MILLISECONDS)
+                    .join()) {
+                long ms = elapsedMs.getAsLong();
+                if (!limit.waitsOn(ms, running.isRepairing(), running.snapshotBytes())) {
+                    log.warn("the disk is still busy after {} ms; waiting no longer", ms);
+                    break;
+                }
                 log.warn("still rewriting lost files; a second signal would leave them lost");
-                monitors.forEach(NodeMonitor::stopDelayed);
-                await(running, step, then);
-                return;
+                if (stopping.get()) {
+                    monitors.forEach(NodeMonitor::stopDelayed);
+                }
             }
-            if (late != null) {
-                log.warn("the disk is still busy after {} ms; exiting anyway", STOP_MS);
-            }
-            DaemonThreads.named("raftd-stop").newThread(then).start();
-        });
+            then.accept(elapsedMs.getAsLong());
+        };
+        DaemonThreads.named("raftd-stop").newThread(waiting).start();
+    }
+
+    /** Ends the process later, in case the regular exit hangs in a file operation. */
+    private static void haltAfter(long delayMs, ExitCode code) {
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> Runtime.getRuntime().halt(code.number()));
     }
 
     /**

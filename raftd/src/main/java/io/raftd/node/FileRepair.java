@@ -8,10 +8,10 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a node's state anew from memory when another program has deleted, replaced or cut its
@@ -25,6 +25,9 @@ import java.util.function.Supplier;
  *
  * No snapshot can cover a gap with entries that the node has not applied. The node then saves what
  * it has applied, and stops as one that has lost its log.
+ *
+ * <p>If the files are still unusable after the first step, that is repeated as
+ * {@link RepairAttempts} allows. Once it has to pause, the repair counts as stuck.
  */
 final class FileRepair {
     private static final int NAMED_FILES = 3;
@@ -41,10 +44,19 @@ final class FileRepair {
     /** The first few losses since the files were last intact. */
     private final Set<String> losses = new LinkedHashSet<>();
 
+    private final RepairAttempts rewrites = new RepairAttempts();
+
     private FileCheck files = FileCheck.INTACT;
     private LostFiles status = LostFiles.NONE;
     private boolean rewriteDue;
     private boolean diskFull;
+
+    /** Whether a check has found the files unusable after the rewrites that need no pause. */
+    private boolean futile;
+
+    /** Whether a stop waits for one more rewrite. */
+    private boolean lastChance;
+
     private boolean abandoned;
     private long intactFrom;
 
@@ -71,6 +83,11 @@ final class FileRepair {
         }
         files = check;
         rewriteDue = check.verdict() == Verdict.NEEDS_REWRITE;
+        if (check.isUsable()) {
+            rewrites.reset();
+            lastChance = false;
+        }
+        futile = rewriteDue && rewrites.areExhausted() && !lastChance;
         if (check.verdict() == Verdict.INTACT && !abandoned) {
             losses.clear();
         } else if (!check.verdict().lacksDirectory()) {
@@ -89,8 +106,11 @@ final class FileRepair {
 
     /** Takes the next step. Call this after the core's writes of a turn are queued. */
     void turn() {
-        if (rewriteDue && !disk.isBusy()) {
+        long now = disk.watch().now();
+        if (rewriteDue && !disk.isBusy() && (lastChance || rewrites.isDue(now))) {
             rewriteDue = false;
+            lastChance = false;
+            rewrites.made(now);
             disk.rewrite(raft.durableTail(), raft.handedOut() + 1, this::rewritten);
         } else if (abandoned) {
             stopOnceSaved();
@@ -104,7 +124,10 @@ final class FileRepair {
 
     private void rewritten(long first) {
         diskFull = first == 0;
-        if (!diskFull) {
+        if (diskFull) {
+            // Each check tries again, so that the node goes on as soon as there is space.
+            rewrites.reset();
+        } else {
             // Whatever has hit the log may have hit the snapshot, on which a start now depends.
             snapshots.doubt();
         }
@@ -147,13 +170,25 @@ final class FileRepair {
         if (losses.isEmpty()) {
             return LostFiles.NONE;
         }
-        String obstacle =
-                diskFull ? "the disk is full" : snapshotsFail() ? snapshots.problem() : null;
+        String obstacle = obstacle();
         if (obstacle == null) {
             return new LostFiles(Stage.REWRITING, named());
         }
-        Stage stage = !diskFull && snapshots.missesChanges() ? Stage.NEEDS_COMPACTION : Stage.STUCK;
+        Stage stage = !diskFull && !futile && snapshots.missesChanges()
+                ? Stage.NEEDS_COMPACTION
+                : Stage.STUCK;
         return new LostFiles(stage, named() + "; " + obstacle);
+    }
+
+    /** Returns why the repair gets no further, or null. */
+    private @Nullable String obstacle() {
+        if (diskFull) {
+            return "the disk is full";
+        }
+        if (futile) {
+            return "new files are lost too, so check the disk";
+        }
+        return snapshotsFail() ? snapshots.problem() : null;
     }
 
     private boolean snapshotsFail() {
@@ -199,6 +234,8 @@ final class FileRepair {
     void checkBeforeStop() {
         earlierFailures = Math.max(earlierFailures, snapshots.failures() - SNAPSHOT_ATTEMPTS + 1);
         diskFull = false;
+        lastChance = true;
+        snapshots.damage().hurry();
         disk.check();
     }
 

@@ -130,6 +130,7 @@ final class SnapshotCoordinator {
     /** Has a snapshot taken at full speed, unless the newest reaches this index. */
     void requireToStart(long index) {
         neededToStart = Math.max(neededToStart, index);
+        damage.hurry();
     }
 
     /** Has a snapshot replaced whose file is lost. */
@@ -312,7 +313,8 @@ final class SnapshotCoordinator {
         if (index == 0 && requiredIndex > (newest == null ? 0 : newest.index())) {
             index = requiredIndex;
         }
-        return (damage.covers(newest) || index > 0 && machine.applied() >= index)
+        return !damage.pauses(turnAt)
+                && (damage.covers(newest) || index > 0 && machine.applied() >= index)
                 && recentFailure() == null;
     }
 
