@@ -213,8 +213,11 @@ class RepairScenarioTest {
         leader.files().faults().failReads(file -> file.startsWith("snapshots/"));
         cluster.network().heal();
 
-        cluster.run(MINUTE);
-        assertThat(rewrites).hasSizeBetween(3, 8);
+        for (int tenth = 0; tenth < 600; tenth++) {
+            cluster.run(SECOND / 10);
+            assertThat(rewrites).hasSizeLessThanOrEqualTo(8);
+        }
+        assertThat(rewrites).hasSizeGreaterThan(3);
         assertThat(status(leader).snapshots().damage()).contains("Input/output error");
 
         leader.files().faults().failReads(file -> false);

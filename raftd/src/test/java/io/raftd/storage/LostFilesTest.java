@@ -127,7 +127,7 @@ class LostFilesTest {
         assertRepaired(FIRST + " was deleted", 2);
     }
 
-    /** A gap would keep the node from starting until it has taken a snapshot. */
+    /** A gap would cost the node a snapshot, and the entries that its followers may need. */
     @Case("S60")
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
@@ -140,7 +140,8 @@ class LostFilesTest {
         assertThat(storage.checkFiles().verdict()).isEqualTo(Verdict.NEEDS_REWRITE);
         Files.write(segment, intact);
 
-        storage.rewrite(TestRecords.tail(log, inMemory), log.size() + 1);
+        assertThat(storage.rewrite(TestRecords.tail(log, inMemory), log.size() + 1))
+                .isOne();
         append(1, 10);
         storage.close();
 
