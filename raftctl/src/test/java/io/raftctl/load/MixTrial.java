@@ -136,8 +136,9 @@ final class MixTrial extends LiveCluster implements ProcessCluster {
         }
     }
 
+    /** A client without any wait has never got as far as its request. */
     private static double longest(List<Wait> waits, ToDoubleFunction<Wait> figure) {
-        return waits.stream().mapToDouble(figure).max().orElseThrow();
+        return waits.stream().mapToDouble(figure).max().orElse(Double.POSITIVE_INFINITY);
     }
 
     private static double median(List<Wait> waits, ToDoubleFunction<Wait> figure) {
