@@ -95,6 +95,7 @@ final class LoadRun {
         }
         repeat(SECOND / 2, () -> writeOnce(10));
         repeat(3 * SECOND, () -> writeOnce((int) random.between(1, load.largest())));
+        repeat(SECOND, () -> writeOnce(3 * random.pick(List.of(4000, 16_000))));
         repeat(5 * SECOND, this::changeMind);
         repeat(SECOND / 2, this::read);
         if (load.leasesPerSecond() > 0) {
@@ -242,7 +243,7 @@ final class LoadRun {
         private final Client client;
         private final Runnable next;
         private final Sent sent;
-        private final boolean small;
+        private final boolean alone;
         private @Nullable Moment givenUp;
         private boolean answered;
 
@@ -250,7 +251,7 @@ final class LoadRun {
         Write(Client client, int bytes, Runnable next) {
             this.client = client;
             this.next = next;
-            small = bytes <= ProgressBounds.SMALL && client.waiting == 0;
+            alone = client.waiting == 0;
             client.waiting++;
             open++;
             byte[] command = encode(unconditional(new TransactionOp.Put(
@@ -304,8 +305,10 @@ final class LoadRun {
                 bounds.checkAbandoned(givenUp);
                 return;
             }
-            if (small) {
+            if (alone && sent.bytes() <= ProgressBounds.SMALL) {
                 bounds.checkSmall(sent);
+            } else if (alone && client.node == 0) {
+                bounds.checkShare(sent);
             }
             bounds.checkOrder(sent);
             stopWaiting();

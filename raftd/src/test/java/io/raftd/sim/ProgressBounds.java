@@ -22,7 +22,7 @@ final class ProgressBounds {
     private static final long GRACE = 6 * SECOND;
     private static final long NOTICING = 200 * MILLISECOND;
 
-    /** Beyond this many leases that run out together, the later ones get a second grace. */
+    /** Beyond this many leases that run out together, the later ones need another round. */
     private static final int LEASES_PER_ROUND = 32_768;
 
     private final SimLoad load;
@@ -72,6 +72,21 @@ final class ProgressBounds {
         check("a small write", write.at, 2 * turn);
     }
 
+    /**
+     * Bound 1, for the only write of a client at the leader, whatever its size. Its size shares the
+     * log with all others, and overtaking gets half of the log.
+     */
+    void checkShare(Sent write) {
+        long ofItsSize = 2L * write.bytes;
+        for (SimLoad.Crowd crowd : load.crowds()) {
+            boolean alike = crowd.valueBytes() < 2L * write.bytes
+                    && write.bytes < 2L * crowd.valueBytes() + SMALL;
+            ofItsSize += alike ? (long) crowd.clients() * crowd.valueBytes() : 0;
+        }
+        int sizes = load.crowds().size() + 1;
+        check("a modest write", write.at, 2 * turn + 2 * sizes * ofItsSize);
+    }
+
     /** Bound 2. */
     void checkOrder(Sent write) {
         check("a write", write.at, 2 * write.backlog + OVERTAKING + turn);
@@ -95,7 +110,7 @@ final class ProgressBounds {
     /** Bound 4: returns how long after its ttl the lease of a dead holder may still exist. */
     long lateness() {
         int rounds = 1 + load.leasesAtOnce() / LEASES_PER_ROUND;
-        return rounds * (GRACE + 2 * roundTrip());
+        return GRACE + 2 * rounds * roundTrip();
     }
 
     /** Beside what is ahead of it, a request waits for the later writes that share its fsync. */

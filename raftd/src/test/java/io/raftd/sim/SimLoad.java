@@ -52,6 +52,10 @@ record SimLoad(
         for (int i = 0; i < count; i++) {
             crowds.add(crowd(random, nodes, random.between(diskRate, 6L * diskRate) / count));
         }
+        if (random.withProbability(0.3)) {
+            // Clients with fewer writes in flight keep overtaking those of the same size.
+            crowds.add(new Crowd(crowds.get(0).node(), 8, 2, crowds.get(0).valueBytes(), 0));
+        }
         return new SimLoad(
                 seed,
                 nodes,
@@ -59,7 +63,7 @@ record SimLoad(
                 random.pick(List.of(1, 1, 10, 100, 700)) * MILLISECOND,
                 random.pick(List.of(2, 10, 1000)) * MEGABYTE,
                 crowds,
-                random.pick(List.of(1000, 100_000, MEGABYTE)),
+                random.pick(List.of(50_000, 100_000, MEGABYTE)),
                 random.pick(List.of(0, 20, 100, 300)),
                 random.pick(List.of(0, 0, 3000, 3000, 40_000)));
     }

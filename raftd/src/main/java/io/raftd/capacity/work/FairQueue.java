@@ -159,15 +159,18 @@ public final class FairQueue<T> {
         return removed;
     }
 
-    /** Returns the group that is due first among those whose item the credit covers, or null. */
+    /**
+     * Returns the group that is due first, or null if the credit does not cover its item. The
+     * oldest items then leave until it does, because cheaper overtakers would never let it add up.
+     */
     private @Nullable Group dueGroup() {
         Group due = null;
         for (Group group : bySize.values()) {
-            if (group.first().cost <= credit && (due == null || group.due() < due.due())) {
+            if (group.first().cost <= MAX_CREDIT && (due == null || group.due() < due.due())) {
                 due = group;
             }
         }
-        return due;
+        return due != null && due.first().cost <= credit ? due : null;
     }
 
     private Item first(@Nullable Group due) {

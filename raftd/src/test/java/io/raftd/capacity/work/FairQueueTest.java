@@ -51,6 +51,30 @@ class FairQueueTest {
         }
     }
 
+    /** The clients with few items in flight always overtake, and so would spend all credit. */
+    @ParameterizedTest
+    @ValueSource(ints = {10_000, 100_000, 1_000_000})
+    void largerItemGetsItsShareBesideUploadersOfUnequalDepth(int cost) {
+        for (int client = 0; client < 12; client++) {
+            for (int i = client < 4 ? 2000 : 100; i > 0; i--) {
+                queue.add("c" + client, "c" + client, 3000, 0);
+            }
+        }
+        long passed = 0;
+        for (int served = 0; ; served++) {
+            if (served == 5000) {
+                queue.add("bystander", "larger", cost, 0);
+            }
+            String client = queue.remove();
+            if (client.equals("larger")) {
+                break;
+            }
+            queue.add(client, client, 3000, 0);
+            passed += served < 5000 ? 0 : 3000;
+        }
+        assertThat(passed).isLessThanOrEqualTo(3L * cost + 10_000);
+    }
+
     @Test
     void itemKeepsTheLeadThatItBringsFromAnotherQueue() {
         queue.add("local", "new", 3 << 20, 10);
