@@ -23,9 +23,9 @@ public final class MemoryWarnings {
                 config.limits().state(),
                 heap,
                 Long.getLong("raftd.memoryLimitMiB", 0) << 20);
-        // No connection gets all of the memory for requests.
+        // A write is in the heap twice, and must leave some of the memory for requests to others.
         int maxRequest = config.limits().maxRequest();
-        if (2L * maxRequest > new MemoryPlan(heap).requests()) {
+        if (2L * maxRequest > new MemoryPlan(heap).requests() / 8 * 7) {
             warnings.add(warning(
                     "the heap of " + config.id() + " is too small for requests of "
                             + Phrases.size(maxRequest),

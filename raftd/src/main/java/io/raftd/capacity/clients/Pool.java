@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * may take half of it, so that a client without a certificate can still make a small call.
  *
  * <p>Writes pile up whenever the log is slow. They have {@linkplain Account#forWrites accounts of
- * their own}, and must leave a further eighth of the pool. So reads, renewals and an operator's
- * calls find memory however many writes wait.
+ * their own}, and together must leave as much again as they have, up to an eighth of the pool. So
+ * reads, renewals and an operator's calls find memory however many writes wait, and writes still
+ * find some when open streams have filled the pool.
  *
  * <p>A leaked connection never ends by itself, so when connections run out, the host that has the
  * most {@linkplain Account#takePlace gives way}.
@@ -49,6 +50,7 @@ public final class Pool {
 
     private long current;
     private long used;
+    private long usedByWrites;
     private long refusals;
 
     /** What one certificate or user has, or one host without either. */
@@ -213,7 +215,8 @@ public final class Pool {
             boolean small = inBytes && own + amount <= SMALL_BYTES;
             long limit = limit();
             long reserve = privileged ? 0 : limit / (small ? 32 : 16);
-            long free = limit - reserve - (paysForWrites ? limit / 8 : 0) - used - amount;
+            long forOthers = paysForWrites ? Math.min(limit / 8, usedByWrites) : 0;
+            long free = limit - reserve - forOthers - used - amount;
             return free >= 0
                     && own <= CONNECTION_TO_FREE * free
                     && (!certified || sameKindOfClient() <= CERTIFICATE_TO_FREE * free);
@@ -286,6 +289,7 @@ public final class Pool {
         private void add(long amount) {
             own += amount;
             used += amount;
+            usedByWrites += paysForWrites ? amount : 0;
             Client client = clients.computeIfAbsent(who, unused -> new Client());
             client.used += amount;
             client.writes += paysForWrites ? amount : 0;

@@ -73,6 +73,14 @@ class PoolTest {
     }
 
     @Test
+    void streamsThatNeverEndLeaveRoomForWrites() {
+        takeAll(pool.account(Credentials.ANYONE));
+        takeAll(pool.account(Credentials.ANYONE));
+        assertThat(pool.used()).isGreaterThan(1600 * 7 / 8);
+        assertThat(takeAll(pool.account(Credentials.ANYONE).forWrites())).isGreaterThan(1600 / 64);
+    }
+
+    @Test
     void aConnectionLeavesAQuarter() {
         Pool.Account leaky = pool.account(Credentials.ANYONE);
         assertThat(takeAll(leaky)).isEqualTo(1125);
