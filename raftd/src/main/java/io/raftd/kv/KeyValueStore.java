@@ -300,10 +300,7 @@ public final class KeyValueStore implements StateMachine {
         }
     }
 
-    /**
-     * Returns those that are due of two commands: one adapts the history to the
-     * {@link HistoryPolicy}, and the other advances the leases' clock and removes expired leases.
-     */
+    /** Returns the command that adapts the history to the {@link HistoryPolicy}, if one is due. */
     @Override
     public List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         if (!keys.keepsHistory()) {

@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
  * renew or get no answer: the leader is paused, refuses writes, or takes long for a command. After
  * a stall, no lease ends until the holders have had a {@link #GRACE} to renew.
  *
- * <p>In a cluster that stays slow, one grace follows the other. So an overdue lease gets at most
- * {@link #LONGEST_GRACE} in all. The time is counted for all leases that are overdue when the count
- * begins, and it begins again only when each of those has been renewed or has ended.
+ * <p>In a cluster that stays slow, one grace follows the other. So the leader counts the time for
+ * which some lease has been overdue, and ends all overdue leases after {@link #LONGEST_GRACE}. If
+ * those are too many for one round, the further rounds get no new grace.
  */
 final class Upkeep {
     private static final long STALL = 1_000_000_000L;
@@ -45,12 +45,13 @@ final class Upkeep {
     /** The time until the grace after the last stall ends. */
     private long graceLeft;
 
-    /**
-     * The grace that the leases have had which were overdue at the cluster time {@link #fromMs}.
-     */
+    /** The time for which some lease has been overdue, without the stalls. */
     private long graceGiven;
 
-    private long fromMs;
+    /**
+     * The cluster time of a round of expiries whose effect is still to be seen, if there is one.
+     */
+    private long roundAtMs = Long.MAX_VALUE;
 
     /**
      * Counts the pending commands of a round. One that is refused is not retried, because the state
@@ -114,12 +115,13 @@ final class Upkeep {
         if (awaits) {
             return;
         }
-        if (!machine.state().hasLeaseOverdueAt(fromMs)) {
+        if (!machine.state().hasLeaseOverdueAt(Math.min(nowMs, roundAtMs))) {
             graceGiven = 0;
-            fromMs = nowMs;
         }
+        roundAtMs = Long.MAX_VALUE;
         if (graceLeft == 0 || graceGiven >= LONGEST_GRACE) {
             awaitsSince = now;
+            roundAtMs = nowMs;
             expiries.propose(machine.state().expiries(nowMs), requests);
         }
     }

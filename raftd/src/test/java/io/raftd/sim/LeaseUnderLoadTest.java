@@ -233,6 +233,25 @@ class LeaseUnderLoadTest {
         assertThat(dead.exists()).isFalse();
     }
 
+    @Case("S54/load")
+    @Test
+    void leaseThatEndsDuringTheGraceEarnsAnotherNoSecondOne() {
+        start(1, 1);
+        write(new MvccCommand.Grant(100, 1000));
+        Holder dead = new Holder();
+        dead.renewsAt = Long.MAX_VALUE;
+        for (int round = 0; round < 9; round++) {
+            cluster.nodes().get(0).pause();
+            cluster.run(2 * SECOND);
+            cluster.nodes().get(0).resume();
+            if (round == 5) {
+                write(new MvccCommand.Revoke(100, new byte[0]));
+            }
+            run(SECOND, () -> {});
+        }
+        assertThat(dead.exists()).isFalse();
+    }
+
     /** The limit of the grace is for leases that stay overdue, which this one never does. */
     @Case("S54/load")
     @Test
