@@ -144,7 +144,7 @@ public final class ClusterProbe implements Closeable {
                 .toList();
         if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
             return new Failure(code, "raftd runs, but is too busy to answer", endpoints)
-                    .withNext(MemberAdvice.WHEN_BUSY);
+                    .withNext(new MemberAdvice(view).whenOnlyBusyNodesAnswer());
         }
         for (NodeView node : view.nodes()) {
             // A node that refuses its clients knows best what to do.

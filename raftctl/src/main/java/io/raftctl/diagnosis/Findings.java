@@ -160,7 +160,7 @@ public record Findings(
             steps.add(Step.of("start the nodes, or check the addresses (raftctl -e)"));
         } else if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
             message = "raftd runs, but is too busy to answer. The cluster may still serve others.";
-            steps.add(MemberAdvice.WHEN_BUSY);
+            steps.addAll(new MemberAdvice(view).whenOnlyBusyNodesAnswer());
         } else {
             steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
             view.nodes().stream()

@@ -7,6 +7,7 @@ import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
+import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
@@ -430,5 +431,16 @@ public record MemberAdvice(ClusterView view) {
                 && progress.reachable()
                 && progress.lastContactMs() != null
                 && progress.lastContactMs() < RUNNING_MS;
+    }
+
+    /** Returns the steps for a view in which no node has given its status, but some are busy. */
+    public List<Step> whenOnlyBusyNodesAnswer() {
+        List<String> refusing = view.nodes().stream()
+                .filter(node -> WireText.linkFailure(node.error()) == LinkFailure.REFUSED)
+                .map(NodeView::address)
+                .toList();
+        return refusing.isEmpty()
+                ? List.of(WHEN_BUSY)
+                : List.of(Step.of("start raftd at " + Phrases.and(refusing)), WHEN_BUSY);
     }
 }

@@ -209,6 +209,19 @@ class StatusCommandTest {
     }
 
     @Test
+    void busyNodeDoesNotHideThatTheOthersAreDown() {
+        cluster.node(1).close();
+        cluster.node(2).crowd();
+        var ended = cluster.cli()
+                .run(
+                        "doctor",
+                        "-e",
+                        cluster.node(1).address() + "," + cluster.node(2).address());
+        assertThat(ended.out() + ended.err())
+                .contains("start raftd at " + cluster.node(1).address());
+    }
+
+    @Test
     void advisesAnUpgradeOnlyForAWitnessThatCannotRelay() {
         Status.Builder follower = cluster.node(2).status().clearLeaderPriority();
         cluster.on(
