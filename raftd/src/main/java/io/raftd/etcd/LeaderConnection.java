@@ -10,7 +10,6 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Forwarded;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.LocalRequests;
 import io.raftd.transport.ForwardingLink;
 import java.util.LinkedHashMap;
@@ -51,7 +50,6 @@ final class LeaderConnection implements ForwardingLink.Receiver {
      */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
 
-    private final ReplicaId leader;
     private final LongSupplier clock;
     private final Executor loop;
     private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
@@ -91,20 +89,14 @@ final class LeaderConnection implements ForwardingLink.Receiver {
 
     /** Creates a connection. {@code clock} is the monotonic clock of the event loop, in ns. */
     LeaderConnection(
-            ReplicaId leader,
             Function<ForwardingLink.Receiver, ForwardingLink> dial,
             LongSupplier clock,
             Executor loop) {
-        this.leader = leader;
         this.clock = clock;
         this.loop = loop;
         silentSince = clock.getAsLong();
         window = new AdmissionWindow(AdmissionWindow.LONGEST_HORIZON, silentSince);
         link = dial.apply(this);
-    }
-
-    ReplicaId leader() {
-        return leader;
     }
 
     /**

@@ -20,9 +20,7 @@ import io.raftd.server.LocalRequests;
 import io.raftd.server.access.Authorizer;
 import io.raftd.server.store.AccountRequests;
 import io.raftd.transport.PeerLinks;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -48,8 +46,10 @@ public final class RequestRouter {
     private final Authorizer authorizer;
     private final PeerLinks links;
     private final EventLoop loop;
-    private final Map<ForwardingLane, LeaderConnection> connections =
-            new EnumMap<>(ForwardingLane.class);
+    private @Nullable Route route;
+
+    /** The way to a leader. */
+    private record Route(ReplicaId leader, Forwarder forwarder) {}
 
     public RequestRouter(
             Node node,
@@ -134,38 +134,42 @@ public final class RequestRouter {
 
     /** Looks after the connections to the leader. Call this several times a second. */
     public void tick() {
-        closeUselessConnections();
-        List.copyOf(connections.values()).forEach(LeaderConnection::dropUnwanted);
+        leaveFormerLeader();
+        if (route != null) {
+            route.forwarder.tick(loop.ticker().nanoTime());
+        }
     }
 
-    /** Gives up the connections to a leader that was replaced or does not answer. */
-    private void closeUselessConnections() {
-        long now = loop.ticker().nanoTime();
-        connections.values().removeIf(old -> {
-            boolean useless = !old.leader().equals(node.leader()) || old.isStalled(now);
-            if (useless) {
-                loop.schedule(old::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
-            }
-            return useless;
-        });
+    private void leaveFormerLeader() {
+        if (route != null && !route.leader.equals(node.leader())) {
+            loop.schedule(route.forwarder::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
+            route = null;
+        }
     }
 
     private void forward(ReplicaId leader, Call call) {
-        closeUselessConnections();
-        ForwardingLane lane = ForwardingLane.of(call.request());
-        LeaderConnection connection = connections.get(lane);
-        if (connection == null) {
-            Configuration members = node.status().membership().configuration();
-            Member member = members == null ? null : members.member(leader);
+        leaveFormerLeader();
+        if (route == null) {
+            Member member = member(leader);
             if (member == null) {
                 LeaderConnection.fail(call.receiver(), ErrorCode.NO_LEADER);
                 return;
             }
-            connection = new LeaderConnection(
-                    leader, owner -> links.forwardTo(member, owner), loop.ticker()::nanoTime, loop);
-            connections.put(lane, connection);
+            route = new Route(leader, new Forwarder(() -> connect(member)));
         }
-        connection.send(call);
+        route.forwarder.send(call);
+    }
+
+    /** Opens a connection to the leader, which may have a new address by now. */
+    private LeaderConnection connect(Member leader) {
+        Member current = Objects.requireNonNullElse(member(leader.replica()), leader);
+        return new LeaderConnection(
+                owner -> links.forwardTo(current, owner), loop.ticker()::nanoTime, loop);
+    }
+
+    private @Nullable Member member(ReplicaId replica) {
+        Configuration members = node.status().membership().configuration();
+        return members == null ? null : members.member(replica);
     }
 
     /**

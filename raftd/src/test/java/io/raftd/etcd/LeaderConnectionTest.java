@@ -13,7 +13,6 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.LocalRequests;
 import io.raftd.transport.ForwardingLink;
 import java.io.IOException;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +31,8 @@ class LeaderConnectionTest {
     private final List<ErrorCode> answers = new ArrayList<>();
     private final Set<Long> gone = new HashSet<>();
     private long now;
-    private final LeaderConnection connection = new LeaderConnection(
-            new ReplicaId("n1", UUID.randomUUID()), owner -> new Link(), () -> now, Runnable::run);
+    private final LeaderConnection connection =
+            new LeaderConnection(owner -> new Link(), () -> now, Runnable::run);
 
     @Test
     void linkThatStaysDownIsStalledButAnIdleOneIsNot() {

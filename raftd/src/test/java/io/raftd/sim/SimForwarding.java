@@ -45,7 +45,7 @@ final class SimForwarding {
     }
 
     private void tick() {
-        follower.dropUnwanted();
+        follower.tick();
         events.after(SECOND / 10, this::tick);
     }
 
@@ -83,6 +83,15 @@ final class SimForwarding {
 
         Socket(Receiver sender) {
             this.sender = sender;
+            showLife();
+        }
+
+        /** Stands for the interim responses that a leader sends while writes wait. */
+        private void showLife() {
+            events.after(SECOND, () -> {
+                answer(0, ErrorCode.OK);
+                showLife();
+            });
         }
 
         @Override
