@@ -201,8 +201,28 @@ size_heap() {
     # From 32 GiB on, every reference would take twice the room.
     mib=$((mib < least ? least : mib > 31744 ? 31744 : mib))
     heap_size=${mib}m
-    # The heap grows beyond its initial size only as the data does.
-    heap="$heap -Xmx$heap_size -Xms$((mib < 512 ? mib : 512))m"
+    heap="$heap -Xmx$heap_size"
+}
+
+# Sets $mib to the size of the heap. Fails if that is unknown.
+heap_in_mib() {
+    case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 1 ;; esac
+    case $heap_size in
+    *[gG]) mib=$((${heap_size%?} * 1024)) ;;
+    *[mM]) mib=${heap_size%?} ;;
+    *) mib=$((heap_size >> 20)) ;;
+    esac
+}
+
+# Starts the heap with at most 512 MiB, so that it grows only as the data does. A collector lets
+# garbage pile up in proportion to the heap's current size. An operator who has sized the initial
+# heap or the young generation keeps that choice.
+start_heap_small() {
+    case $operator_names in
+    *' Xm'[sn]* | *' Initial'[HR]* | *' MinHeapSize '* | *'NewSize '*) return 0 ;;
+    esac
+    heap_in_mib || return 0
+    heap="$heap -Xms$((mib < 512 ? mib : 512))m"
 }
 
 # From 1 GiB on, G1 replaces the serial collector, whose full collection would come close to an
@@ -212,18 +232,13 @@ size_heap() {
 # heap to make young collections rarer, which cannot work here; GCTimeRatio=1 stops that.
 raftd_collector=$collector
 fit_collector_to_heap() {
-    case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 0 ;; esac
-    case $heap_size in
-    *[gG]) mib=$((${heap_size%?} * 1024)) ;;
-    *[mM]) mib=${heap_size%?} ;;
-    *) mib=$((heap_size >> 20)) ;;
-    esac
+    heap_in_mib || return 0
     case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
     [ "$mib" -ge 1024 ] || return 0
     raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=8m -XX:G1PeriodicGCInterval=300000"
     generations="-XX:MaxNewSize=48m -XX:GCTimeRatio=1"
 }
-[ -z "${starts_node-}" ] || size_heap
+[ -z "${starts_node-}" ] || { size_heap && start_heap_small; }
 [ -z "$collector" ] || fit_collector_to_heap
 
 # The JVM suspends its own threads with SIGUSR2. Give it a real-time signal instead, so that a USR2
@@ -235,8 +250,8 @@ fit_collector_to_heap() {
 #
 # Keep JVM log messages off standard output. The operator can still log to a file.
 raftd_flags="-Xlog:all=off:stdout"
-# Reserve the whole heap at start, so that the young generation has its full size even on a small
-# machine. Untouched pages use no memory.
+# Without an -Xms, reserve the whole heap at start, so that the young generation has its full size
+# even on a small machine. Untouched pages use no memory.
 raftd_flags="$raftd_flags $raftd_collector $heap -XX:InitialRAMPercentage=50 $generations"
 # Inline less than the JIT compiler would. That halves its work, which a new node pays for with half
 # of its rate, and costs a warm node little.

@@ -159,6 +159,31 @@ class JavaFlagsIT {
 
     @ParameterizedTest
     @CsvSource({
+        "-ea, -Xms512m",
+        "-Xmx4g, -Xms512m",
+        "-XX:MaxHeapSize=6G, -Xms512m",
+        "-Xmx1073741824, -Xms512m",
+        "-Xmx6g -Xmx256m, -Xms256m",
+        "-Xmx4g -XX:+UseZGC, -Xms512m",
+        "-Xmx4g -Xms2g, ''",
+        "-Xmx4g -XX:InitialHeapSize=2g, ''",
+        "-Xmx4g -XX:InitialRAMPercentage=10, ''",
+        "-Xmx4g -XX:MinHeapSize=1g, ''",
+        "-Xmx4g -Xmn1g, ''",
+        "-Xmx1.5g, ''"
+    })
+    void heapStartsSmallUnlessOperatorSizesItsStart(String options, String initial)
+            throws Exception {
+        checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
+        checkout.with("JAVA_TOOL_OPTIONS", options);
+        assertThat(String.join(
+                        " ",
+                        flags(DAEMON).stream().filter(f -> f.startsWith("-Xms")).toList()))
+                .isEqualTo(initial);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "-Xmx128m, Serial, false",
         "-Xmx1023M, Serial, false",
         "-Xmx1g, G1, true",
