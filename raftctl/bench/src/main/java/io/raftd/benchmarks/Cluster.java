@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -17,19 +18,24 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** The three processes of a {@link Subject}. Closing kills them and deletes their data. */
+/** The processes of a {@link Subject}. Closing kills them and deletes their data. */
 final class Cluster implements AutoCloseable {
+    /** The initial members, one that is added, and one that is restored from a backup. */
+    static final int MAX_NODES = Subject.NODES + 2;
+
     private static final byte[] SMALL = new byte[1];
+
+    /** The CPU time in a second below which the nodes count as idle. */
+    private static final Duration IDLE = Duration.ofMillis(150);
 
     private final Subject subject;
     private final Path directory;
-    private final Ports ports = Ports.free();
-    private final Process[] nodes = new Process[Subject.NODES];
+    private final Ports ports;
+    private final Process[] nodes = new Process[MAX_NODES];
 
     /** Starts the nodes with their data in a new directory, and waits for the first write. */
     Cluster(Subject subject, Path directory) throws Exception {
-        this.subject = subject;
-        this.directory = Files.createDirectories(directory);
+        this(subject, directory, Ports.free());
         for (int node = 0; node < Subject.NODES; node++) {
             start(node);
         }
@@ -39,9 +45,28 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    private Cluster(Subject subject, Path directory, Ports ports) throws IOException {
+        this.subject = subject;
+        this.directory = Files.createDirectories(directory);
+        this.ports = ports;
+    }
+
+    /** Returns a cluster with a new directory, whose nodes the caller starts. */
+    static Cluster unstarted(Subject subject, Path directory) throws IOException {
+        return new Cluster(subject, directory, Ports.free());
+    }
+
+    /** Returns the command of a node, as if it were an initial member. */
+    ProcessBuilder command(int node) throws IOException {
+        return subject.command(node, data(node), ports);
+    }
+
     void start(int node) throws IOException {
-        nodes[node] = subject.command(node, data(node), ports)
-                .directory(directory.toFile())
+        start(node, command(node));
+    }
+
+    void start(int node, ProcessBuilder command) throws IOException {
+        nodes[node] = command.directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output(node).toFile())
                 .start();
@@ -49,6 +74,20 @@ final class Cluster implements AutoCloseable {
 
     void kill(int node) {
         nodes[node].destroyForcibly().onExit().join();
+    }
+
+    /** Ends a node with SIGTERM. */
+    void stop(int node) {
+        nodes[node].destroy();
+        nodes[node].onExit().join();
+    }
+
+    void killAll() {
+        started().forEach(node -> node.destroyForcibly().onExit().join());
+    }
+
+    private Stream<Process> started() {
+        return Stream.of(nodes).filter(Objects::nonNull);
     }
 
     Path data(int node) {
@@ -63,9 +102,33 @@ final class Cluster implements AutoCloseable {
         return ports.client(node);
     }
 
+    int peerPort(int node) {
+        return ports.peer(node);
+    }
+
     /** Waits for a condition. An exception means that a node does not answer yet. */
     static void await(Callable<Boolean> condition) {
         Awaitility.await().atMost(5, MINUTES).ignoreExceptions().until(condition);
+    }
+
+    /** Works like {@link #await(Callable)}, but looks at once and then at this interval. */
+    static void await(Duration interval, Callable<Boolean> condition) {
+        Awaitility.await()
+                .atMost(5, MINUTES)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(interval)
+                .ignoreExceptions()
+                .until(condition);
+    }
+
+    /** Waits for a second in which the nodes do next to nothing. */
+    void awaitIdle() {
+        Duration[] used = {cpuTime()};
+        Awaitility.await().atMost(5, MINUTES).pollInterval(1, SECONDS).until(() -> {
+            Duration before = used[0];
+            used[0] = cpuTime();
+            return used[0].minus(before).compareTo(IDLE) < 0;
+        });
     }
 
     int leader() {
@@ -97,10 +160,14 @@ final class Cluster implements AutoCloseable {
     }
 
     ClosedLoop.Usage usage() throws IOException {
-        Duration cpuTime = Stream.of(nodes)
+        return new ClosedLoop.Usage(cpuTime(), Programs.writtenBytes(pids()));
+    }
+
+    private Duration cpuTime() {
+        return started()
+                .filter(Process::isAlive)
                 .map(node -> node.info().totalCpuDuration().orElseThrow())
                 .reduce(Duration.ZERO, Duration::plus);
-        return new ClosedLoop.Usage(cpuTime, Programs.writtenBytes(pids()));
     }
 
     /** Returns the median time from killing the leader to the next successful write. */
@@ -155,7 +222,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private List<Long> pids() {
-        return Stream.of(nodes).map(Process::pid).toList();
+        return started().map(Process::pid).toList();
     }
 
     List<String> verb(String words) {
@@ -164,9 +231,7 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (int node = 0; node < Subject.NODES; node++) {
-            kill(node);
-        }
+        killAll();
         Programs.delete(directory);
     }
 }

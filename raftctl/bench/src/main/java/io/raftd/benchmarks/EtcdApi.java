@@ -22,7 +22,7 @@ abstract class EtcdApi implements Subject {
         this.pki = pki;
     }
 
-    static EtcdApi ofEtcd(String program, Path pki) {
+    static EtcdApi ofEtcd(String program, Path pki, String... flags) {
         String etcd =
                 program.contains("/") ? Path.of(program).toAbsolutePath().toString() : program;
         return new EtcdApi("etcd", pki) {
@@ -39,6 +39,7 @@ abstract class EtcdApi implements Subject {
                         "--initial-cluster=" + Subject.members(n -> url(ports.peer(n))),
                         "--quota-backend-bytes=" + (8L << 30),
                         "--log-level=error");
+                Collections.addAll(command.command(), flags);
                 for (String side : pki == null ? List.<String>of() : List.of("--", "--peer-")) {
                     Path own = pki.resolve("n" + node);
                     Collections.addAll(

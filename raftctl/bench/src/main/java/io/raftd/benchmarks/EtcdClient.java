@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -133,6 +134,17 @@ final class EtcdClient implements Client {
                 holding(1, exists)
                         .mergeFrom(holding(2, holding(2, put)).build())
                         .mergeFrom(holding(3, holding(1, request(key))).build()));
+    }
+
+    /** Writes keys in one transaction. */
+    CompletableFuture<?> putAll(Map<String, byte[]> items) {
+        Field.Builder puts = Field.newBuilder();
+        items.forEach((key, value) -> {
+            UnknownFieldSet.Builder put =
+                    request(key).addField(VALUE, field(ByteString.copyFrom(value)));
+            puts.addLengthDelimited(holding(2, put).build().toByteString());
+        });
+        return call(TXN, UnknownFieldSet.newBuilder().addField(2, puts.build()));
     }
 
     CompletableFuture<?> list(String prefix) {

@@ -31,7 +31,7 @@ public final class Main implements Callable<Integer> {
         SYSTEMS,
         STEADY,
         VERBS,
-        BACKUP,
+        JOBS,
         STEPS,
         KEYS
     }
@@ -54,10 +54,10 @@ public final class Main implements Callable<Integer> {
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            defaultValue = "systems,steady,verbs,backup,steps,keys",
+            defaultValue = "systems,steady,verbs,jobs,steps,keys",
             description = "compare systems at full load; idle and at a steady load; time the"
-                    + " operator's verbs; a backup and an install; the steps of a write;"
-                    + " fill large stores")
+                    + " operator's verbs; the operator's jobs, such as a backup; the steps of a"
+                    + " write; fill large stores")
     private List<Part> parts;
 
     @Option(
@@ -76,7 +76,7 @@ public final class Main implements Callable<Integer> {
             description = "older versions of raftd to compare")
     private List<Path> before = List.of();
 
-    @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, with etcdctl beside it")
+    @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, with its tools beside it")
     private String etcd = "etcd";
 
     @Option(
@@ -86,6 +86,14 @@ public final class Main implements Callable<Integer> {
             defaultValue = "10000000",
             description = "the numbers of keys")
     private List<Integer> keys;
+
+    @Option(
+            names = "--megabytes",
+            split = ",",
+            paramLabel = "N",
+            defaultValue = "100,1000",
+            description = "the sizes of the store for the jobs")
+    private List<Integer> megabytes;
 
     @Option(names = "--rounds", paramLabel = "N", description = "how often to measure")
     private int rounds = 3;
@@ -108,7 +116,8 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (with.contains(Name.ETCD)
-                && !Collections.disjoint(parts, List.of(Part.SYSTEMS, Part.STEADY, Part.VERBS))
+                && !Collections.disjoint(
+                        parts, List.of(Part.SYSTEMS, Part.STEADY, Part.VERBS, Part.JOBS))
                 && !Programs.exists(etcd)) {
             System.err.println("run: cannot find '" + etcd + "'");
             System.err.println(
@@ -134,7 +143,7 @@ public final class Main implements Callable<Integer> {
                 case SYSTEMS -> new Comparison(cluster, pace).of(subjects(versions, pki));
                 case STEADY -> List.of(new SteadyState(cluster, pace).of(etcdApis(versions, pki)));
                 case VERBS -> operatorVerbs(versions, cluster, pace, pki);
-                case BACKUP -> List.of(new Backups(cluster, pace).of(versions));
+                case JOBS -> jobs(versions, cluster, pace);
                 case STEPS -> List.of(WriteSteps.of(versions.get(0), cluster, pace));
                 case KEYS -> List.of(new LargeStores(cluster, pace).of(versions, keys));
             };
@@ -170,6 +179,24 @@ public final class Main implements Callable<Integer> {
             subjects.add(EtcdApi.ofEtcd(etcd, pki));
         }
         return subjects;
+    }
+
+    private List<Figures> jobs(List<Raftd> versions, Path cluster, Pace pace) throws Exception {
+        List<Figures> tables = new ArrayList<>();
+        for (int size : megabytes) {
+            // The state may take 3/8 of the heap.
+            String heap = "-Xmx" + Math.max(4096, 4L * size) + "m";
+            List<Operator> operators = new ArrayList<>();
+            for (Raftd version : versions) {
+                operators.add(new RaftdOperator(
+                        new Raftd(version.name(), version.checkout(), null, heap)));
+            }
+            if (with.contains(Name.ETCD)) {
+                operators.add(new EtcdOperator(etcd));
+            }
+            tables.addAll(new Jobs(cluster, pace, size).of(operators));
+        }
+        return tables;
     }
 
     private List<Figures> operatorVerbs(List<Raftd> versions, Path cluster, Pace pace, Path pki)

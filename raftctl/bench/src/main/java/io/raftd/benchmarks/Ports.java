@@ -9,7 +9,7 @@ import java.util.List;
 record Ports(List<Integer> all) {
     static Ports free() throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < 3 * Subject.NODES; i++) {
+        for (int i = 0; i < 3 * Cluster.MAX_NODES; i++) {
             sockets.add(new ServerSocket(0));
         }
         for (ServerSocket socket : sockets) {

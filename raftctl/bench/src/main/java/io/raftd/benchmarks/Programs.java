@@ -32,6 +32,25 @@ final class Programs {
         return output;
     }
 
+    /** Runs a program, and drops its output. Its errors are shown only if it fails. */
+    static void run(List<String> command) throws IOException {
+        Process process = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        process.getOutputStream().close();
+        String errors = new String(process.getErrorStream().readAllBytes(), UTF_8);
+        int exit = process.onExit().join().exitValue();
+        if (exit != 0) {
+            throw new IOException(
+                    String.join(" ", command) + ": exit code " + exit + ": " + errors);
+        }
+    }
+
+    /** Returns a command with further words. */
+    static List<String> with(List<String> command, String... words) {
+        return Stream.concat(command.stream(), Stream.of(words)).toList();
+    }
+
     static boolean exists(String program) {
         return Stream.of(System.getenv("PATH").split(":"))
                 .map(place -> program.contains("/") ? Path.of(program) : Path.of(place, program))

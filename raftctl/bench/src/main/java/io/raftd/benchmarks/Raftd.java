@@ -54,7 +54,7 @@ record Raftd(String name, Path checkout, Path pki, String javaOptions) implement
         return Path.of(data + ".ready");
     }
 
-    private static String address(int port) {
+    static String address(int port) {
         return "127.0.0.1:" + port;
     }
 
@@ -93,7 +93,7 @@ record Raftd(String name, Path checkout, Path pki, String javaOptions) implement
         return command;
     }
 
-    private String raftctl() {
+    String raftctl() {
         return checkout.resolve("raftctl/bin/raftctl").toString();
     }
 }
