@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.Written;
 import io.raftd.text.Step;
 
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl kv del}, which deletes one key or all keys with a prefix. A missing key
@@ -23,6 +24,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
     private final LockFence fence = new LockFence();
     private String key = "";
     private boolean prefix;
+    private @Nullable Long batch;
     private boolean force;
     private boolean dryRun;
 
@@ -33,11 +35,20 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                 "Prints the new revision of the store, or 'unchanged' if the key does"
                         + " not exist.",
                 "With --prefix, the command asks for confirmation, and then deletes the"
-                        + " keys in one atomic write.");
+                        + " keys in one atomic write. Other writes wait for it, which takes seconds"
+                        + " with a million keys.",
+                "With --batch, other writes wait only for one batch. The deletion is then not"
+                        + " atomic, and keys that are written meanwhile may stay. If it stops"
+                        + " partway, you can run the command again.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--prefix")
                 .about("delete all keys that start with KEY")
                 .flag(on -> prefix = on);
+        syntax.option("--batch")
+                .label("N")
+                .about("with --prefix: delete at most N keys in each write, such as "
+                        + PrefixDeletion.USUAL_BATCH)
+                .takes(Long.class, value -> batch = value);
         syntax.option("--force")
                 .about("with --prefix: allow an empty prefix, or a prefix that matches the keys"
                         + " of locks in use")
@@ -46,17 +57,26 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                 .about("with --prefix: show the plan and change nothing")
                 .flag(on -> dryRun = on);
         fence.describe(syntax);
-        syntax.examples("raftctl kv del greeting", "raftctl kv del --prefix user/");
+        syntax.examples(
+                "raftctl kv del greeting",
+                "raftctl kv del --prefix user/",
+                "raftctl kv del --prefix cache/ --batch " + PrefixDeletion.USUAL_BATCH);
     }
 
     @Override
     public Integer call() {
-        if (!prefix && (force || dryRun)) {
-            throw Failure.usage((force ? "--force" : "--dry-run") + " needs --prefix");
+        if (!prefix && (force || dryRun || batch != null)) {
+            String option = force ? "--force" : dryRun ? "--dry-run" : "--batch";
+            throw Failure.usage(option + " needs --prefix");
         }
-        try (ClusterClient client = globals().clients().create()) {
+        if (batch != null && batch < 1) {
+            throw Failure.usage("--batch " + batch + " would delete nothing")
+                    .withNext("--batch " + PrefixDeletion.USUAL_BATCH);
+        }
+        try (ClusterClient client =
+                batch == null ? globals().clients().create() : globals().clients().forBulk()) {
             if (prefix) {
-                new PrefixDeletion(new KvRequests(globals(), client), key)
+                new PrefixDeletion(new KvRequests(globals(), client), key, batch)
                         .run(fence, force, dryRun);
                 return 0;
             }

@@ -1,24 +1,38 @@
 package io.raftctl.kv;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.ProgressReporter;
 import io.raftctl.output.Json;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+import java.util.ArrayList;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl kv del --prefix}. It counts the keys with the prefix, asks the user for
- * confirmation, and deletes the keys in one write.
+ * confirmation, and deletes the keys in one write or in batches.
+ *
+ * @param batch the most keys that one write may delete, or null for no limit
  */
-record PrefixDeletion(KvRequests requests, String prefix) {
+record PrefixDeletion(KvRequests requests, String prefix, @Nullable Long batch) {
+    /** The size of a batch for which other clients wait only a fraction of a second. */
+    static final int USUAL_BATCH = 10_000;
+
+    /** The number of keys from which other clients notice an atomic deletion. */
+    private static final int MANY_KEYS = 50_000;
+
     void run(LockFence fence, boolean force, boolean dryRun) {
         Globals globals = requests.globals();
         if (!force) {
@@ -30,16 +44,14 @@ record PrefixDeletion(KvRequests requests, String prefix) {
             KvCommand.explainNoMatch(globals, prefix, List.of());
             return;
         }
-        String scope = " with the prefix '" + prefix + "'";
-        String keys = Phrases.count(found.getCount(), "key") + scope;
-        ChangePlan plan = ChangePlan.of("Delete " + keys + "?", keys, "no key" + scope);
-        if (!plan.confirmOrPrint(
-                globals, dryRun, members(found.getCount(), found.getRevision(), true))) {
+        if (!plan(found.getCount())
+                .confirmOrPrint(
+                        globals, dryRun, members(found.getCount(), found.getRevision(), true))) {
             return;
         }
-        Txn.Builder txn = Txn.newBuilder();
-        txn.addThenBuilder().getDeleteBuilder().setKeys(KvRequests.prefix(prefix));
-        TxnResult result = requests.write(fence, txn);
+        KeySpan all = KvRequests.prefix(prefix);
+        TxnResult result =
+                batch == null ? delete(fence, all) : inBatches(fence, all, batch, found.getCount());
         if (!globals.format().isJson()) {
             globals.say("Deleted " + Phrases.count(result.getDeleted(), "key"));
         }
@@ -49,6 +61,74 @@ record PrefixDeletion(KvRequests requests, String prefix) {
                                 ? "unchanged"
                                 : String.valueOf(result.getRevision()),
                         members(result.getDeleted(), result.getRevision(), false));
+    }
+
+    private ChangePlan plan(long count) {
+        String scope = " with the prefix '" + prefix + "'";
+        String keys = Phrases.count(count, "key") + scope;
+        ChangePlan plan = ChangePlan.of("Delete " + keys + "?", keys, "no key" + scope);
+        List<String> lines = new ArrayList<>(plan.lines());
+        if (batch != null) {
+            lines.add("Not atomic: clients see the keys go in batches of " + batch);
+        } else if (count >= MANY_KEYS) {
+            lines.add("Other clients' writes will wait until all these keys are deleted");
+            lines.add("To avoid that, add --batch " + USUAL_BATCH + ", which is not atomic");
+        }
+        return new ChangePlan(plan.question(), lines);
+    }
+
+    private TxnResult delete(LockFence fence, KeySpan keys) {
+        Txn.Builder txn = Txn.newBuilder();
+        txn.addThenBuilder().getDeleteBuilder().setKeys(keys);
+        return requests.write(fence, txn);
+    }
+
+    /** Deletes the keys in ascending order. The result has their total and the last revision. */
+    private TxnResult inBatches(LockFence fence, KeySpan all, long size, long expected) {
+        long deleted = 0;
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts;
+                ProgressReporter progress = requests.globals().progress()) {
+            for (KeySpan rest = all; ; ) {
+                ByteString next = keyAfterBatch(rest, size);
+                TxnResult result = delete(
+                        fence, next == null ? rest : rest.toBuilder().setEnd(next).build());
+                deleted += result.getDeleted();
+                if (next == null) {
+                    return result.toBuilder().setDeleted(deleted).build();
+                }
+                rest = rest.toBuilder().setKey(next).build();
+                long total = Math.max(expected, deleted + 1);
+                progress.show(deleted, total, "Deleted " + deleted + " of " + total + " keys");
+            }
+        } catch (Failure e) {
+            if (deleted == 0) {
+                throw e;
+            }
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the deletion stopped after " + deleted + " of "
+                                    + Phrases.count(Math.max(expected, deleted), "key"),
+                            e.endpoints())
+                    .withDetails(List.of("the next batch failed: " + e.getMessage()))
+                    .withNext("remove the cause, and run this command again");
+        }
+    }
+
+    /**
+     * Returns the key at which the first batch of a span ends, or null if that batch is the whole
+     * span. A batch is smaller than {@code size} if a node's answer cannot hold as many keys.
+     */
+    private @Nullable ByteString keyAfterBatch(KeySpan span, long size) {
+        TxnResult.OpResult page = requests.range(
+                Txn.Range.newBuilder()
+                        .setKeys(span)
+                        .setDetail(Txn.Range.Detail.KEYS)
+                        .setLimit(Math.min(size, Integer.MAX_VALUE) + 1),
+                false);
+        return page.getMore() || page.getItemsCount() > size
+                ? page.getItems(page.getItemsCount() - 1).getKey()
+                : null;
     }
 
     /**

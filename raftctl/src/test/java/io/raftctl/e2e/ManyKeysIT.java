@@ -44,6 +44,25 @@ class ManyKeysIT {
     }
 
     @Test
+    void aDeletionInBatchesTakesARevisionForEachAndSparesTheNeighbours() {
+        Cli cli = start();
+        assertThat(cli.stdin(lines(250, "v")).run("kv", "import").out()).contains("250 created");
+        cluster.look("kv", "put", "j", "before");
+        long before = cluster.look("kv", "put", "l", "after").get("revision").getAsLong();
+
+        Cli.Result deleted = cli.run("kv", "del", "--prefix", "k", "--batch", "50", "-y");
+        assertThat(deleted.err()).contains("Deleted 250 keys");
+        assertThat(deleted.out()).isEqualTo((before + 5) + "\n");
+        assertThat(cli.run("kv", "scan", "--count-only").out()).isEqualTo("2\n");
+        assertThat(cli.run("kv", "del", "--prefix", "k", "--batch", "50", "-y")
+                        .out())
+                .isEqualTo("unchanged\n");
+        assertThat(cli.run("kv", "del", "--prefix", "", "--force", "--batch", "1", "-y")
+                        .out())
+                .isEqualTo((before + 7) + "\n");
+    }
+
+    @Test
     void aLargeDeletionIsReadInPagesAndUndoneInWideWrites() {
         Cli cli = start().stdin(lines(KEYS, "v"));
         assertThat(cli.run("kv", "import").out()).contains(KEYS + " created");
