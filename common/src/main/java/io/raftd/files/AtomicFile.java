@@ -3,6 +3,7 @@ package io.raftd.files;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
@@ -123,8 +124,26 @@ public final class AtomicFile implements Closeable {
 
     /** Appends bytes to the temporary file. */
     public void write(byte[] bytes) {
+        write(ByteBuffer.wrap(bytes));
+    }
+
+    /** Returns a stream that appends to the temporary file, and that need not be closed. */
+    public OutputStream stream() {
+        return new OutputStream() {
+            @Override
+            public void write(int b) {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                AtomicFile.this.write(ByteBuffer.wrap(bytes, offset, length));
+            }
+        };
+    }
+
+    private void write(ByteBuffer from) {
         try {
-            ByteBuffer from = ByteBuffer.wrap(bytes);
             while (from.hasRemaining()) {
                 unsynced += channel.write(from);
             }

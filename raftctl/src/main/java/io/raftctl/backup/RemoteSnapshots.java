@@ -102,8 +102,14 @@ public final class RemoteSnapshots {
      * if no existing snapshot qualifies.
      */
     public SnapshotInfo take(long minIndex, ProgressReporter progress) {
-        Request.Builder take =
-                Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex));
+        return take(minIndex, false, progress);
+    }
+
+    /** With {@code early}, the result may be {@linkplain #isFinished unfinished}. */
+    public SnapshotInfo take(long minIndex, boolean early, ProgressReporter progress) {
+        Request.Builder take = Request.newBuilder()
+                .setSnapshotTake(
+                        SnapshotTake.newBuilder().setEnough(minIndex).setEarly(early));
         Duration patience = REPORT_INTERVAL;
         while (true) {
             Outcome outcome = attempt(take, deadline.left(patience));
@@ -141,34 +147,62 @@ public final class RemoteSnapshots {
     }
 
     /**
-     * Reads at least one byte of a snapshot, starting at {@code offset}. Fails with NOT_FOUND if
-     * the node has deleted the snapshot.
+     * Returns false for a snapshot that the node is still writing. Such a snapshot has no digest,
+     * and its size is an estimate.
      */
-    public byte[] read(SnapshotInfo snapshot, long offset, ProgressReporter progress) {
+    public static boolean isFinished(SnapshotInfo snapshot) {
+        return !snapshot.getDigest().isEmpty();
+    }
+
+    /** Some bytes of a snapshot, and what the node now says about that snapshot. */
+    public record Part(SnapshotInfo snapshot, byte[] bytes) {}
+
+    /**
+     * Reads from {@code offset} on, and waits if the node has yet to write those bytes. The part is
+     * empty only if an unfinished snapshot turns out to end there. Fails with NOT_FOUND if the node
+     * has deleted or abandoned the snapshot.
+     */
+    public Part read(SnapshotInfo snapshot, long offset, ProgressReporter progress) {
         // Restart the stall timeout. The caller may have spent a long time writing to a slow pipe,
         // and that time must not count as a stall of the node.
         deadline.recordProgress();
-        Outcome outcome = ask(
-                Request.newBuilder()
-                        .setSnapshotRead(SnapshotRead.newBuilder()
-                                .setIndex(snapshot.getIndex())
-                                .setTerm(snapshot.getTerm())
-                                .setOffset(offset)
-                                .setMaxBytes(PART_BYTES)),
-                () -> SnapshotWatch.show(watchWork(), progress));
-        byte[] bytes = outcome.body().toByteArray();
-        SnapshotInfo read = outcome.response().getSnapshotRead();
-        if (!read.equals(snapshot)
-                || bytes.length == 0
-                || bytes.length > snapshot.getBytes() - offset) {
-            throw new Failure(
-                            ErrorCode.CORRUPT, node + " sent data that does not match its snapshot")
-                    .withDetails(List.of("received " + bytes.length + " bytes at offset " + offset
-                            + " of " + snapshot.getBytes()))
-                    .withNext(ANOTHER_NODE);
+        Request.Builder request = Request.newBuilder()
+                .setSnapshotRead(SnapshotRead.newBuilder()
+                        .setIndex(snapshot.getIndex())
+                        .setTerm(snapshot.getTerm())
+                        .setOffset(offset)
+                        .setMaxBytes(PART_BYTES));
+        while (true) {
+            Outcome outcome = ask(request, () -> SnapshotWatch.show(watchWork(), progress));
+            Part part = new Part(
+                    outcome.response().getSnapshotRead(), outcome.body().toByteArray());
+            if (!continues(part, snapshot, offset)) {
+                throw new Failure(
+                                ErrorCode.CORRUPT,
+                                node + " sent data that does not match its snapshot")
+                        .withDetails(List.of("received " + part.bytes.length + " bytes at offset "
+                                + offset + " of " + snapshot.getBytes()))
+                        .withNext(ANOTHER_NODE);
+            }
+            if (part.bytes.length > 0 || isFinished(part.snapshot)) {
+                deadline.recordProgress();
+                return part;
+            }
+            watchWork();
+            deadline.awaitRetry(new Failure(ErrorCode.BUSY, node + " is writing a snapshot"));
         }
-        deadline.recordProgress();
-        return bytes;
+    }
+
+    /** Returns whether a part is a possible answer to a read of this snapshot at this offset. */
+    private static boolean continues(Part part, SnapshotInfo asked, long offset) {
+        SnapshotInfo read = part.snapshot;
+        boolean same = isFinished(asked)
+                ? read.equals(asked)
+                : read.getIndex() == asked.getIndex() && read.getTerm() == asked.getTerm();
+        long left = read.getBytes() - offset;
+        return same
+                && (!isFinished(read)
+                        || (part.bytes.length <= left && (part.bytes.length > 0 || left == 0)));
     }
 
     /** Sends a request. The time since the last one does not count as a stall of the node. */

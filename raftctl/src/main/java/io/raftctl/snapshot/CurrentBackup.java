@@ -13,7 +13,7 @@ import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Output;
 import io.raftd.files.AtomicFile;
-import io.raftd.files.Sha256;
+import io.raftd.files.WriteBehind;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +67,10 @@ final class CurrentBackup {
     /**
      * If the download stalls, the node may take a newer snapshot and delete the file being
      * downloaded. This method then starts over, unless it writes to standard output.
+     *
+     * <p>The first download to a file begins while the node still writes the snapshot. If the node
+     * abandons that snapshot, the next attempt waits for a finished one, and so learns why none
+     * comes. Standard output always waits, because no other node could continue it.
      */
     private Contents save(RemoteSnapshots snapshots, long minIndex, @Nullable Path target) {
         if (minIndex == 0) {
@@ -77,7 +80,8 @@ final class CurrentBackup {
         try (ProgressReporter progress = globals.progress()) {
             snapshots.awaitApplied(minIndex, progress);
             for (int attempt = 1; ; attempt++) {
-                SnapshotInfo taken = snapshots.take(minIndex, progress);
+                SnapshotInfo taken = 
+                        snapshots.take(minIndex, target != null && attempt == 1, progress);
                 if (taken.getIndex() < minIndex) {
                     throw new Failure(
                                     ErrorCode.FAILED,
@@ -102,16 +106,26 @@ final class CurrentBackup {
 
     private Contents store(
             RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
-        try (AtomicFile out = AtomicFile.create(
-                target, e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e)))) {
-            Contents contents = download(snapshots, taken, out::write, progress);
+        AtomicFile.Errors errors =
+                e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e));
+        try (AtomicFile file = AtomicFile.create(target, errors);
+                WriteBehind out = new WriteBehind(file.stream())) {
+            Fingerprint written = new Fingerprint();
+            SnapshotDownload.Sink sink = chunk -> {
+                written.add(chunk, chunk.length);
+                out.write(chunk);
+            };
+            Contents contents = download(snapshots, taken, sink, progress);
+            out.flush();
             // The download was parsed already, so equal bytes are enough.
-            readBack(globals, out, target, taken.getBytes(), in -> {
-                requireSame(Sha256.hexOf(in), contents.checksum());
+            readBack(globals, file, target, contents.fileBytes(), in -> {
+                requireSame(written.matches(in));
                 return contents;
             });
-            out.publish();
+            file.publish();
             return contents;
+        } catch (IOException e) {
+            throw errors.apply(e);
         }
     }
 
@@ -120,13 +134,13 @@ final class CurrentBackup {
             Globals globals, AtomicFile file, Path target, long bytes, String checksum) {
         return readBack(globals, file, target, bytes, in -> {
             Contents stored = SnapshotFile.read(target.toString(), in);
-            requireSame(stored.checksum(), checksum);
+            requireSame(stored.checksum().equals(checksum));
             return stored;
         });
     }
 
-    private static void requireSame(String checksum, String expected) {
-        if (!checksum.equals(expected)) {
+    private static void requireSame(boolean same) {
+        if (!same) {
             throw new DamageException("its content has changed", List.of());
         }
     }
@@ -150,7 +164,7 @@ final class CurrentBackup {
     private Contents stream(
             RemoteSnapshots snapshots, SnapshotInfo taken, ProgressReporter progress) {
         Output out = globals.output().indivisible();
-        Consumer<byte[]> write = bytes -> {
+        SnapshotDownload.Sink write = bytes -> {
             streaming = true;
             out.write(bytes);
         };
@@ -175,17 +189,17 @@ final class CurrentBackup {
     private static Contents download(
             RemoteSnapshots snapshots,
             SnapshotInfo taken,
-            Consumer<byte[]> out,
+            SnapshotDownload.Sink out,
             ProgressReporter progress) {
         try {
-            Contents contents = SnapshotFile.read(
-                    snapshots.name(), new SnapshotDownload(snapshots, taken, out, progress));
-            if (!contents.checksum().equals(taken.getDigest())) {
+            SnapshotDownload in = new SnapshotDownload(snapshots, taken, out, progress);
+            Contents contents = SnapshotFile.read(snapshots.name(), in);
+            if (!contents.checksum().equals(in.digest())) {
                 throw new DamageException(
                         snapshots.name() + " has the wrong SHA-256",
                         List.of(
                                 "received " + contents.checksum(),
-                                "expected " + taken.getDigest()));
+                                "expected " + in.digest()));
             }
             return contents;
         } catch (DamageException e) {

@@ -4,21 +4,27 @@ import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.wire.SnapshotInfo;
+import java.io.IOException;
 
 import java.io.InputStream;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * A stream that downloads a snapshot from a node in chunks. Each chunk is also passed to a
- * consumer, so the caller can verify the snapshot while saving it.
+ * sink, so the caller can verify the snapshot while saving it. If the node is still writing
+ * the snapshot, the stream follows it, and ends only when the node has stored it.
  */
 final class SnapshotDownload extends InputStream {
+    /** Receives the chunks in order. */
+    interface Sink {
+        void write(byte[] chunk) throws IOException;
+    }
+
     private final RemoteSnapshots snapshots;
-    private final SnapshotInfo snapshot;
-    private final Consumer<byte[]> to;
+    private final Sink to;
     private final ProgressReporter progress;
     private final TransferMeter meter;
+    private SnapshotInfo snapshot;
     private byte[] part = {};
     private int at;
 
@@ -28,7 +34,7 @@ final class SnapshotDownload extends InputStream {
     SnapshotDownload(
             RemoteSnapshots snapshots,
             SnapshotInfo snapshot,
-            Consumer<byte[]> to,
+            Sink to,
             ProgressReporter progress) {
         this.snapshots = snapshots;
         this.snapshot = snapshot;
@@ -38,13 +44,18 @@ final class SnapshotDownload extends InputStream {
         meter.start(0);
     }
 
+    /** Returns the digest that the node has given. Call this at the end of the stream. */
+    String digest() {
+        return snapshot.getDigest();
+    }
+
     @Override
-    public int read() {
+    public int read() throws IOException {
         return hasMore() ? part[at++] & 0xff : -1;
     }
 
     @Override
-    public int read(byte[] b, int from, int length) {
+    public int read(byte[] b, int from, int length) throws IOException {
         Objects.checkFromIndexSize(from, length, b.length);
         if (length == 0) {
             return 0;
@@ -58,11 +69,14 @@ final class SnapshotDownload extends InputStream {
         return n;
     }
 
-    private boolean hasMore() {
-        if (at == part.length && done < snapshot.getBytes()) {
-            part = snapshots.read(snapshot, done, progress);
+    private boolean hasMore() throws IOException {
+        if (at == part.length
+                && (done < snapshot.getBytes() || !RemoteSnapshots.isFinished(snapshot))) {
+            RemoteSnapshots.Part next = snapshots.read(snapshot, done, progress);
+            snapshot = next.snapshot();
+            part = next.bytes();
             at = 0;
-            to.accept(part);
+            to.write(part);
             done += part.length;
             meter.show(done, snapshot.getBytes());
         }

@@ -127,6 +127,12 @@ public final class PacedSnapshots implements SnapshotStore {
         return snapshots.read(snapshot, offset, maxBytes);
     }
 
+    /** Needs no pause, because the reader cannot be faster than the paced writer. */
+    @Override
+    public byte[] readUnfinished(SnapshotPoint point, long offset, int length) throws IOException {
+        return snapshots.readUnfinished(point, offset, length);
+    }
+
     @Override
     public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
         return snapshots.measure(point, state);

@@ -56,6 +56,7 @@ final class SnapshotCoordinator {
     private final SnapshotDamage damage = new SnapshotDamage();
 
     private final SnapshotWaiters waiting = new SnapshotWaiters();
+    private final EarlyReads early;
     private int reads;
     private List<Snapshot> kept = List.of();
     private @Nullable Long retainAgainAt;
@@ -98,6 +99,7 @@ final class SnapshotCoordinator {
         this.machine = machine;
         this.policy = policy;
         worker = ports.worker(ports.background());
+        early = new EarlyReads(ports, waiting);
         sender = new SnapshotSender(ports, raft, damage);
         receiver = new SnapshotReceiver(ports, raft, this::install, why -> problem = why);
     }
@@ -194,6 +196,7 @@ final class SnapshotCoordinator {
     /** Queues a request for a snapshot. The newest snapshot is reused if it is still up to date. */
     void take(TakeSnapshot request) {
         waiting.add(request, turnAt);
+        early.offer();
     }
 
     /** Asks for a snapshot that includes an index, in place of the last call's. 0 asks for none. */
@@ -210,7 +213,9 @@ final class SnapshotCoordinator {
     void read(ReadSnapshot request, long now) {
         Snapshot snapshot = find(request.index(), request.term(), now);
         if (snapshot == null) {
-            refuse(request.reply(), Reason.NOT_FOUND, notHere(request));
+            if (!early.read(request)) {
+                refuse(request.reply(), Reason.NOT_FOUND, notHere(request));
+            }
         } else if (request.offset() < 0 || request.offset() > snapshot.bytes()) {
             String message = "byte " + request.offset() + " is not within 0 to " + snapshot.bytes()
                     + ", the end of " + snapshot;
@@ -390,9 +395,11 @@ final class SnapshotCoordinator {
 
     private void write(View view) {
         taking = view;
+        early.begin(view.point, view.state.estimatedBytes(), raft.snapshot());
         worker.run(
                 () -> ports.snapshots().write(view.point, view.state),
                 taken -> {
+                    early.end();
                     taking = null;
                     view.state.close();
                     problem = null;
@@ -405,6 +412,7 @@ final class SnapshotCoordinator {
                     waiting.done(taken, turnAt);
                 },
                 failure -> {
+                    early.end();
                     taking = null;
                     failures++;
                     missesChanges = failure instanceof MissingChanges;

@@ -47,7 +47,16 @@ final class SnapshotWaiters {
 
     /** Lets all present requests accept a snapshot at this index. */
     void settleFor(long index) {
-        requests.replaceAll(r -> new TakeSnapshot(Math.min(index, r.enough()), r.reply()));
+        requests.replaceAll(
+                r -> new TakeSnapshot(Math.min(index, r.enough()), r.early(), r.reply()));
+    }
+
+    /** Answers the requests that are content with this snapshot while it is being written. */
+    void begun(Snapshot unfinished) {
+        Predicate<TakeSnapshot> content = r -> r.early() && r.enough() <= unfinished.index();
+        List<TakeSnapshot> answered = requests.stream().filter(content).toList();
+        requests.removeIf(content);
+        answered.forEach(request -> request.reply().done(unfinished));
     }
 
     /** Answers the requests for which an intact snapshot is recent enough. */

@@ -27,6 +27,11 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
+    public byte[] readUnfinished(SnapshotPoint point, long offset, int length) throws IOException {
+        throw none();
+    }
+
+    @Override
     public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
         throw new AssertionError("no file is lost");
     }

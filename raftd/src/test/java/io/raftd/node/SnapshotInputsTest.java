@@ -52,6 +52,7 @@ class SnapshotInputsTest {
             DataDirectories.open(files, "n1", new Options(64 << 10), UUID::randomUUID);
     private final ArrayDeque<Runnable> disk = new ArrayDeque<>();
     private final ArrayDeque<Runnable> background = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> reads = new ArrayDeque<>();
     private final ArrayDeque<Input> completed = new ArrayDeque<>();
     private final Node node = new Node(
             opened.recovered(),
@@ -72,7 +73,7 @@ class SnapshotInputsTest {
                     disk::add,
                     background::add,
                     background::add,
-                    background::add,
+                    reads::add,
                     completed::add,
                     UUID::randomUUID,
                     event -> {}),
@@ -134,6 +135,9 @@ class SnapshotInputsTest {
             turn();
             while (!disk.isEmpty()) {
                 disk.remove().run();
+            }
+            while (!reads.isEmpty()) {
+                reads.remove().run();
             }
         } while (!completed.isEmpty() || node.nextTurn() - now <= 0);
     }
@@ -201,6 +205,81 @@ class SnapshotInputsTest {
 
     private List<String> stored() {
         return files.list("snapshots");
+    }
+
+    private void writeLargeState() {
+        for (byte key = 0; key <= EarlyReads.MIN_BYTES >> 19; key++) {
+            SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, sequence, 0);
+            Command put = new Command.Put(new byte[] {key}, new byte[1 << 19]);
+            node.offer(new Input.Propose(
+                    CommandCodec.encode(new Proposal(stamp, put)), new Answers<>()));
+            settle();
+        }
+    }
+
+    private Answers<Snapshot> takeEarly() {
+        Answers<Snapshot> answers = new Answers<>();
+        node.offer(new Input.TakeSnapshot(node.status().log().appliedIndex(), true, answers));
+        settleForeground();
+        return answers;
+    }
+
+    @Test
+    void largeSnapshotIsReadWhileItIsWritten() {
+        writeLargeState();
+        Snapshot begun = takeEarly().value();
+        assertThat(begun.digest()).isEmpty();
+        assertThat(takeEarly().value()).isEqualTo(begun);
+        Answers<Snapshot> patient = take(begun.index());
+        assertThat(patient.isEmpty()).isTrue();
+        assertThat(read(begun, 0, 1).value().bytes()).isEmpty();
+        assertThat(read(begun, -1, 1).refusal().reason()).isEqualTo(Reason.INVALID);
+        assertThat(read(begun.index(), 99, 0, 1).refusal().reason()).isEqualTo(Reason.NOT_FOUND);
+
+        ByteArrayOutputStream copy = new ByteArrayOutputStream();
+        files.faults().watch((operation, file) -> {
+            if (operation == Operation.WRITE && file.endsWith(".snap.tmp")) {
+                SnapshotPart part = read(begun, copy.size(), 1 << 20).value();
+                assertThat(part.snapshot()).isEqualTo(begun);
+                assertThat(part.bytes().length).isIn(0, 1 << 20);
+                copy.writeBytes(part.bytes());
+            }
+        });
+        settle();
+        assertThat(copy.size()).isEqualTo(8 << 20);
+        Answers<SnapshotPart> last = read(begun, copy.size(), 1 << 20);
+        settle();
+        SnapshotPart rest = last.value();
+        copy.writeBytes(rest.bytes());
+        assertThat(rest.snapshot()).isEqualTo(patient.value());
+        assertThat(Arrays.mismatch(copy.toByteArray(), files.bytes("snapshots/" + stored().get(0))))
+                .isEqualTo(-1);
+    }
+
+    @Test
+    void abandonedSnapshotCannotBeReadToItsEnd() {
+        writeLargeState();
+        Snapshot begun = takeEarly().value();
+        files.faults().watch((operation, file) -> {
+            if (operation == Operation.FSYNC && file.endsWith(".snap.tmp")) {
+                throw new IOException("Input/output error");
+            }
+        });
+        settle();
+        assertThat(read(begun, 0, 1).refusal().reason()).isEqualTo(Reason.NOT_FOUND);
+    }
+
+    @Test
+    void smallSnapshotAndReplacementOfADamagedOneAreNotOfferedEarly() {
+        Answers<Snapshot> small = takeEarly();
+        settle();
+        assertThat(small.value().digest()).isNotEmpty();
+        writeLargeState();
+        Snapshot large = taken();
+        files.rot("snapshots/" + stored().get(0), 1000, false);
+        Answers<Snapshot> replaced = takeEarly();
+        settle();
+        assertThat(replaced.value()).isEqualTo(large);
     }
 
     @Test

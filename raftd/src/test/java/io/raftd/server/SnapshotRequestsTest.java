@@ -93,9 +93,16 @@ class SnapshotRequestsTest {
     void takeReturnsSnapshotInfo() {
         Input.TakeSnapshot take = taken(7);
         assertThat(take.enough()).isEqualTo(7);
+        assertThat(take.early()).isFalse();
         take.reply().done(newest(server.status()));
         server.service.flush();
         assertThat(expect(client, 1, ErrorCode.OK).getSnapshotTaken()).isEqualTo(INFO);
+    }
+
+    @Test
+    void takeMayBeEarly() {
+        ask(Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEarly(true)));
+        assertThat(((Input.TakeSnapshot) server.inputs.remove()).early()).isTrue();
     }
 
     @Test

@@ -57,6 +57,11 @@ final class WatchedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public byte[] readUnfinished(SnapshotPoint point, long offset, int length) throws IOException {
+        return snapshots.readUnfinished(point, offset, length);
+    }
+
+    @Override
     public Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException {
         return snapshots.measure(point, state);
     }

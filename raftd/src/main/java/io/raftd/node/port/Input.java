@@ -153,8 +153,16 @@ public sealed interface Input {
      * Takes a snapshot of the applied state, and replies with the newest snapshot. The parameter
      * {@code enough} is the lowest snapshot index that satisfies the client. An existing snapshot
      * with at least that index is reused, so a retry does not take a second snapshot.
+     *
+     * <p>If {@code early} is set, the reply may be a snapshot that the node has only begun to
+     * write. Its digest is empty and its size is an estimate. A {@link ReadSnapshot} of it gets no
+     * bytes until all the requested ones are written.
      */
-    record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Request {
+    record TakeSnapshot(long enough, boolean early, Reply<Snapshot> reply) implements Request {
+        public TakeSnapshot(long enough, Reply<Snapshot> reply) {
+            this(enough, false, reply);
+        }
+
         /** Requests a snapshot that includes everything applied so far. */
         public TakeSnapshot(Reply<Snapshot> reply) {
             this(Long.MAX_VALUE, reply);

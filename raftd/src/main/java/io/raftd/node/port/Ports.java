@@ -16,7 +16,8 @@ import java.util.function.Supplier;
  *     outside the event loop.
  * @param background a similar executor for calls to {@code snapshots}, which may be slow
  * @param historyWrites a similar executor for writes to the {@link HistoryFiles}
- * @param historyReads a similar executor for reads from them
+ * @param historyReads a similar executor for reads from them, and from a snapshot that
+ *     {@code background} is busy writing
  * @param completions delivers an input from any thread to the event loop. No input is ever
  *     rejected.
  * @param ids supplies the random id of a new cluster

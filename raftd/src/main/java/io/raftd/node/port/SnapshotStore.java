@@ -20,6 +20,13 @@ public interface SnapshotStore {
      */
     Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException;
 
+    /**
+     * Reads {@code length} bytes of the snapshot that {@link #write} is writing. Returns no bytes
+     * if they are not all there, or if the write has not begun or has ended. Any thread may call
+     * this, and does not wait for the write.
+     */
+    byte[] readUnfinished(SnapshotPoint point, long offset, int length) throws IOException;
+
     /** Finds the size and the digest that {@link #write} would give, without using the disk. */
     Unstored measure(SnapshotPoint point, StateMachine.View state) throws IOException;
 

@@ -34,7 +34,7 @@ public final class SnapshotRequests {
                 Kind.SNAPSHOT,
                 taken -> ClientResponse.of(Response.newBuilder().setSnapshotTaken(info(taken))));
         long enough = wire.getEnough() <= 0 ? Long.MAX_VALUE : wire.getEnough();
-        pending.submit(inbox, new Input.TakeSnapshot(enough, pending));
+        pending.submit(inbox, new Input.TakeSnapshot(enough, wire.getEarly(), pending));
     }
 
     /** Lists only the newest snapshot, because older ones may be deleted at any time. */

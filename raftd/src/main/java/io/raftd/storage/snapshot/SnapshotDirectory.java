@@ -25,12 +25,14 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,7 +165,13 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     @Override
-    public synchronized Snapshot write(SnapshotPoint point, StateMachine.View state)
+    public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
+        return write(point, state, UnaryOperator.identity());
+    }
+
+    /** Works like {@link #write(SnapshotPoint, StateMachine.View)}, through a wrapped stream. */
+    public synchronized Snapshot write(
+            SnapshotPoint point, StateMachine.View state, UnaryOperator<OutputStream> wrap)
             throws IOException {
         Snapshot last = newest;
         if (last != null && last.point().equals(point) && !last.equals(damaged)) {
@@ -181,9 +189,12 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
                 files.release(file(last));
             }
             files.create(temporary);
-            SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
-            state.writeTo(out);
-            written = out.end();
+            try (OutputStream to = wrap.apply(new Output(temporary))) {
+                SnapshotWriter out = new SnapshotWriter(to, cluster(), point);
+                state.writeTo(out);
+                written = out.end();
+                to.flush();
+            }
             if (last != null && last.equals(damaged) && !maybeSound) {
                 files.fsync(temporary);
                 DamagedFiles.setAside(
@@ -200,6 +211,20 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         keep(written);
         damaged = null;
         return written;
+    }
+
+    @Override
+    public byte[] readUnfinished(SnapshotPoint point, long offset, int length) throws IOException {
+        String temporary = SnapshotHeader.file(point.index(), point.term()) + TEMP_SUFFIX;
+        try (DataFiles own = files.forAnotherThread()) {
+            if (own.size(temporary) - length < offset) {
+                return new byte[0];
+            }
+            ByteBuffer bytes = ByteBuffer.allocate(length);
+            return own.read(temporary, offset, bytes) == length ? bytes.array() : new byte[0];
+        } catch (NoSuchFileException notNow) {
+            return new byte[0];
+        }
     }
 
     @Override
