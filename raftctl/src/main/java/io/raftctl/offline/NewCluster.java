@@ -1,8 +1,6 @@
 package io.raftctl.offline;
 
-import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.StateCodec;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
@@ -10,11 +8,9 @@ import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.snapshot.SnapshotHeader;
-import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.text.Phrases;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,25 +75,19 @@ public record NewCluster(String id, String disk) {
      * snapshot file and is never held in memory as a whole. On failure, the files written so far
      * are removed.
      *
-     * @param verified the result of an earlier verification of the snapshot file
      * @param bump the amount to add to the snapshot's revision to get the cluster's starting
      *     revision
-     * @throws DamageException if the snapshot file has changed since that verification
+     * @throws DamageException if the snapshot file has changed since it was verified
      * @throws DirectoryException if the directory is not empty or cannot be written
      */
     public static NewCluster create(
-            RewindableFile file,
-            Contents verified,
-            long bump,
-            Path directory,
-            String node,
-            String address) {
+            NewClusterSource source, long bump, Path directory, String node, String address) {
         boolean made = !Files.exists(directory);
         return StoppedDirectory.translated(directory, () -> {
             try (DiskFiles files = DiskFiles.open(directory, nanos -> {})) {
                 checkEmpty(directory, files);
                 try {
-                    NewCluster created = write(file, verified, bump, files, node, address);
+                    NewCluster created = write(source, bump, files, node, address);
                     Directories.giveToOwner(directory);
                     return created;
                 } catch (IOException | RuntimeException e) {
@@ -112,33 +102,13 @@ public record NewCluster(String id, String disk) {
     }
 
     private static NewCluster write(
-            RewindableFile file,
-            Contents verified,
-            long bump,
-            DiskFiles into,
-            String node,
-            String address)
+            NewClusterSource source, long bump, DiskFiles into, String node, String address)
             throws IOException {
-        SnapshotHeader header = new SnapshotReader(file.rewind()).header();
+        SnapshotHeader header = source.header();
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         UUID cluster = ClusterIds.successor(UUID.randomUUID(), header.cluster());
         new RestoredCluster(self, address, cluster, header.cluster(), header.point())
-                .write(into, out -> copy(file, verified, bump, out), UUID::randomUUID);
+                .write(into, out -> source.writeState(bump, out), UUID::randomUUID);
         return new NewCluster(cluster.toString(), self.disk().toString());
-    }
-
-    private static void copy(RewindableFile file, Contents verified, long bump, OutputStream out)
-            throws IOException {
-        List<SnapshotReader> passes = new ArrayList<>();
-        StateCodec.copyForNewCluster(
-                () -> {
-                    passes.add(0, new SnapshotReader(file.rewind()));
-                    return passes.get(0).state();
-                },
-                bump,
-                out);
-        if (!passes.get(0).end().digest().equals(verified.checksum())) {
-            throw file.modified();
-        }
     }
 }

@@ -8,6 +8,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
+import io.raftd.storage.snapshot.SnapshotReader.Parser;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.text.Step;
 import java.io.BufferedInputStream;
@@ -16,6 +17,7 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +73,13 @@ public final class SnapshotFile {
     private final String name;
     private final SnapshotReader reader;
     private final StateReader state;
+    private @Nullable StateSummary summary;
 
-    private SnapshotFile(String name, InputStream in) throws IOException {
+    private SnapshotFile(String name, InputStream in, Parser<StateReader> opener)
+            throws IOException {
         this.name = name;
         reader = new SnapshotReader(in);
-        state = reader.parsePart(StateReader::open);
+        state = reader.parsePart(opener);
     }
 
     /** Returns whether the stream starts like a snapshot. The stream keeps its position. */
@@ -125,6 +129,12 @@ public final class SnapshotFile {
 
     /** Reads up to the first key. The caller must close the stream. */
     public static SnapshotFile open(String name, InputStream in) throws IOException {
+        return open(name, in, StateReader::open);
+    }
+
+    /** Works like {@link #open(String, InputStream)}, but {@code opener} begins the state. */
+    static SnapshotFile open(String name, InputStream in, Parser<StateReader> opener)
+            throws IOException {
         PushbackInputStream peeked = new PushbackInputStream(in, BoltFile.START_BYTES);
         byte[] start = peeked.readNBytes(BoltFile.START_BYTES);
         peeked.unread(start);
@@ -152,7 +162,7 @@ public final class SnapshotFile {
                             .command("kv", "import", "FILE")));
         }
         try {
-            return new SnapshotFile(name, peeked);
+            return new SnapshotFile(name, peeked, opener);
         } catch (DamagedSnapshotException e) {
             throw damaged(name, e);
         }
@@ -186,11 +196,20 @@ public final class SnapshotFile {
     /** Verifies the rest of the file. */
     public Contents end() throws IOException {
         try {
-            StateSummary summary = reader.parse(in -> endOfState());
+            summary = reader.parse(in -> endOfState());
             return contents(summary, reader.end());
         } catch (DamagedSnapshotException e) {
             throw damaged(name, e);
         }
+    }
+
+    SnapshotHeader header() {
+        return reader.header();
+    }
+
+    /** Returns the summary of the state. Call this after {@link #end}. */
+    StateSummary summary() {
+        return Objects.requireNonNull(summary);
     }
 
     private Contents contents(StateSummary summary, Snapshot snapshot) {

@@ -6,7 +6,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.NewCluster;
-import io.raftctl.offline.RestoreSource;
+import io.raftctl.offline.NewClusterSource;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StartAdvice;
@@ -53,7 +53,8 @@ final class OfflineRestore {
     static void run(Globals globals, Arguments args) {
         String address = checked(args);
         try (RewindableFile file = args.file.open(globals)) {
-            Contents contents = RestoreSource.read(file).contents();
+            NewClusterSource source = new NewClusterSource(file);
+            Contents contents = source.contents();
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];
             ChangePlan plan = new ChangePlan(
@@ -63,7 +64,7 @@ final class OfflineRestore {
                     globals,
                     args.dryRun,
                     () -> created[0] = NewCluster.create(
-                            file, contents, args.bump, args.directory, args.id, address));
+                            source, args.bump, args.directory, args.id, address));
             globals.output().print(new Report(args, address, file.input(), contents, created[0]));
         }
     }

@@ -10,7 +10,6 @@ import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.history.HistorySnapshot;
-import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.KeyTable;
 import io.raftd.kv.mvcc.LeaseTable;
@@ -19,7 +18,6 @@ import io.raftd.kv.tree.TreeCursor;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -126,12 +124,12 @@ public final class StateCodec {
     }
 
     /** Writes a part of the state. */
-    private interface Section {
+    interface Section {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
-    private static void write(StoreSnapshot store, OutputStream to, Section cells)
-            throws IOException {
+    /** Writes the store, but lets {@code cells} write the number of items and the items. */
+    static void write(StoreSnapshot store, OutputStream to, Section cells) throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(to, BUFFER_BYTES));
         KeySpace keys = store.keys;
 
@@ -347,32 +345,5 @@ public final class StateCodec {
             };
         }
         return answer == Rejected.OVERFLOW ? OVERFLOW : NOT_A_NUMBER;
-    }
-
-    /** Opens a serialized state at its start. */
-    @FunctionalInterface
-    public interface StateSource {
-        InputStream open() throws IOException;
-    }
-
-    /**
-     * Converts a serialized state into the initial state of a new cluster. The result is the same
-     * as with {@link KeyValueStore#forNewCluster(long)}, but the items are never held in memory.
-     * The source is read twice.
-     */
-    public static void copyForNewCluster(StateSource source, long skippedRevisions, OutputStream to)
-            throws IOException {
-        StateLoader loader = new StateLoader(
-                HistorySpace.none(), StoreHeap.UNLIMITED, StateLoader.Depth.WITHOUT_DATA);
-        StateSummary summary = loader.read(source.open());
-        KeyValueStore store = loader.store(summary).forNewCluster(skippedRevisions);
-        write(store.snapshot(), to, out -> {
-            out.writeLong(summary.items());
-            StateReader.Sink copy =
-                    (key, cell) -> write(key, cell, store.keys().keepsHistory(), out);
-            if (!new StateReader(source.open(), copy).read().equals(summary)) {
-                throw new IOException("the state changed while it was being copied");
-            }
-        });
     }
 }

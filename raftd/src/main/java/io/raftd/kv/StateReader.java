@@ -106,6 +106,8 @@ public final class StateReader {
     private long appliedIndex;
     private long items;
     private long itemsRead;
+    private long itemsStart;
+    private long itemsEnd;
     private long digest;
 
     /** The previous key or session id, for checking the order. It is reset before each list. */
@@ -118,7 +120,11 @@ public final class StateReader {
 
     /** Reads a state up to its first item. */
     public static StateReader open(InputStream in) throws IOException {
-        StateReader reader = new StateReader(in, (key, cell) -> {});
+        return open(in, (key, cell) -> {});
+    }
+
+    static StateReader open(InputStream in, Sink sink) throws IOException {
+        StateReader reader = new StateReader(in, sink);
         reader.begin();
         return reader;
     }
@@ -126,6 +132,16 @@ public final class StateReader {
     /** Returns the users and roles. Call this after {@link #end}. */
     public Accounts accounts() {
         return accounts;
+    }
+
+    /** Returns the offset of the first item. */
+    long itemsStart() {
+        return itemsStart;
+    }
+
+    /** Returns the offset after the last item. Call this after {@link #end}. */
+    long itemsEnd() {
+        return itemsEnd;
     }
 
     /** Returns the store's revision. */
@@ -176,6 +192,7 @@ public final class StateReader {
             }
         }
         items = natural("number of items");
+        itemsStart = in.offset();
     }
 
     /** Validates the rest of the state. */
@@ -183,6 +200,7 @@ public final class StateReader {
         while (itemsRead < items) {
             item();
         }
+        itemsEnd = in.offset();
         last = LEAST;
         long sessions = natural("number of sessions");
         for (long i = 0; i < sessions; i++) {

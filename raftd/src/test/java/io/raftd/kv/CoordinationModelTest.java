@@ -189,8 +189,10 @@ class CoordinationModelTest {
 
     private byte[] streamedNewCluster() throws IOException {
         byte[] backup = snapshot(store.view());
-        return snapshot(out -> StateCodec.copyForNewCluster(
-                () -> new ByteArrayInputStream(backup), KeyValueStore.SKIPPED_REVISIONS, out));
+        NewClusterState state = new NewClusterState();
+        StateSummary summary = state.open(new ByteArrayInputStream(backup)).end();
+        return snapshot(out -> state.write(
+                summary, new ByteArrayInputStream(backup), KeyValueStore.SKIPPED_REVISIONS, out));
     }
 
     private void startNewCluster() throws IOException {

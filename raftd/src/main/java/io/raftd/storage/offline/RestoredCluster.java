@@ -1,5 +1,6 @@
 package io.raftd.storage.offline;
 
+import io.raftd.files.WriteBehind;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
@@ -91,7 +92,7 @@ public record RestoredCluster(
         SnapshotDirectory snapshots = new SnapshotDirectory(
                 files, new IdentityFile(identity), new DiskRoom(0), new HistoryDirectory(files));
         snapshots.setCluster(cluster, null);
-        Snapshot written = snapshots.write(point, state);
+        Snapshot written = snapshots.write(point, state, WriteBehind::new);
         SegmentedLog.createAfter(
                 disk, cluster, point, DataDirectory.Options.DEFAULT.segmentSize(), uuids);
         HardStateFile.create(disk, identity).write(new HardState(from.term(), null));

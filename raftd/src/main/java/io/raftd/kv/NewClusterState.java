@@ -1,0 +1,62 @@
+package io.raftd.kv;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.kv.history.HistorySpace;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a serialized state into the initial state of a new cluster. The result is the same as
+ * with {@link KeyValueStore#forNewCluster(long)}, but the items are never held in memory.
+ *
+ * <p>The source is read twice. The first pass validates it, and keeps the small parts that change.
+ * The items do not change, so the second pass copies their bytes without parsing them.
+ */
+public final class NewClusterState {
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final StateLoader loader = new StateLoader(
+            HistorySpace.none(), StoreHeap.UNLIMITED, StateLoader.Depth.WITHOUT_DATA);
+    private @Nullable StateReader firstPass;
+
+    /** Begins the first pass. The caller must {@linkplain StateReader#end end} it. */
+    public StateReader open(InputStream source) throws IOException {
+        firstPass = StateReader.open(source, loader);
+        return firstPass;
+    }
+
+    /**
+     * Makes the second pass, once, and writes the new cluster's state.
+     *
+     * @param summary the result of the first pass
+     * @param source the state from its start. The caller must check that its bytes are those of the
+     *     first pass.
+     */
+    public void write(
+            StateSummary summary, InputStream source, long skippedRevisions, OutputStream to)
+            throws IOException {
+        StateReader read = requireNonNull(firstPass);
+        KeyValueStore store = loader.store(summary).forNewCluster(skippedRevisions);
+        StateCodec.write(store.snapshot(), to, out -> {
+            out.writeLong(summary.items());
+            copy(source, read.itemsStart(), OutputStream.nullOutputStream());
+            copy(source, read.itemsEnd() - read.itemsStart(), out);
+        });
+    }
+
+    private static void copy(InputStream in, long bytes, OutputStream out) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (long left = bytes; left > 0; ) {
+            int n = in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
+            if (n == 0) {
+                throw new EOFException("the state changed while it was being copied");
+            }
+            out.write(buffer, 0, n);
+            left -= n;
+        }
+    }
+}
