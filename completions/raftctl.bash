@@ -52,6 +52,7 @@ _raftctl_takes() {
     'kv put:--ttl') values='' ;;
     'kv get:--at') values='' ;;
     'kv get:--snapshot') values='@files' ;;
+    'kv del:--batch') values='' ;;
     'kv cas:--expect') values='' ;;
     'kv cas:--expect-revision') values='' ;;
     'kv cas:--file') values='@files' ;;
@@ -323,7 +324,7 @@ _raftctl_place() {
         options+=' --stale --at --raw --snapshot'
         ;;
     'kv del')
-        options+=' --prefix --force --dry-run --no-fence'
+        options+=' --prefix --batch --force --dry-run --no-fence'
         ;;
     'kv cas')
         options+=' --expect --expect-revision --absent --file --no-fence'

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
@@ -12,7 +11,6 @@ import io.raftd.protocol.wire.Delete;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
 import io.raftd.text.Step;
-
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +71,9 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--batch " + batch + " would delete nothing")
                     .withNext("--batch " + PrefixDeletion.USUAL_BATCH);
         }
-        try (ClusterClient client =
-                batch == null ? globals().clients().create() : globals().clients().forBulk()) {
+        try (ClusterClient client = batch == null
+                ? globals().clients().create()
+                : globals().clients().forBulk()) {
             if (prefix) {
                 new PrefixDeletion(new KvRequests(globals(), client), key, batch)
                         .run(fence, force, dryRun);

@@ -15,7 +15,6 @@ import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
-
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param batch the most keys that one write may delete, or null for no limit
  */
-record PrefixDeletion(KvRequests requests, String prefix, @Nullable Long batch) {
+record PrefixDeletion(
+        KvRequests requests, String prefix, @Nullable Long batch) {
     /** The size of a batch for which other clients wait only a fraction of a second. */
     static final int USUAL_BATCH = 10_000;
 
@@ -92,7 +92,8 @@ record PrefixDeletion(KvRequests requests, String prefix, @Nullable Long batch) 
             for (KeySpan rest = all; ; ) {
                 ByteString next = keyAfterBatch(rest, size);
                 TxnResult result = delete(
-                        fence, next == null ? rest : rest.toBuilder().setEnd(next).build());
+                        fence,
+                        next == null ? rest : rest.toBuilder().setEnd(next).build());
                 deleted += result.getDeleted();
                 if (next == null) {
                     return result.toBuilder().setDeleted(deleted).build();
