@@ -53,6 +53,17 @@ public final class WideTxn {
         return txn;
     }
 
+    /** Returns a read that tests the conditions in groups. Each group has a result. */
+    public static Txn.Builder ofConditions(List<Txn.Compare> conditions) {
+        Txn.Builder txn = Txn.newBuilder();
+        for (int from = 0; from < conditions.size(); from += GROUP) {
+            List<Txn.Compare> group =
+                    conditions.subList(from, Math.min(conditions.size(), from + GROUP));
+            txn.addThen(Txn.Op.newBuilder().setTxn(Txn.newBuilder().addAllCompares(group)));
+        }
+        return txn;
+    }
+
     /** Returns the result of each operation, given how many there were. */
     public static List<TxnResult.OpResult> results(TxnResult result, int operations) {
         return result.getResultsCount() == operations

@@ -142,6 +142,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         private @Nullable Long revision;
         private boolean changed;
 
+        /** Whether the cluster had no key of the last batch, and so probably none of the next. */
+        private boolean expectsNewKeys;
+
         Pass(ClusterClient client) {
             this.client = client;
             requests = new KvRequests(globals(), client);
@@ -173,19 +176,16 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         /** Compares a batch and passes on its changes, in halves if a node finds it too large. */
         private void process(List<Txn.Put> batch, Consumer<Txn.Builder> changes) {
             try {
-                TxnResult found = requests.read(
-                        WideTxn.of(batch.stream().map(Pass::comparison).toList()));
-                revision = found.getRevision();
-                List<TxnResult.OpResult> results = WideTxn.results(found, batch.size());
                 List<Txn.Op> puts = new ArrayList<>();
-                int missing = 0;
-                for (int i = 0; i < batch.size(); i++) {
-                    TxnResult check = results.get(i).getTxn();
-                    if (check.hasFailedCompare()) {
-                        puts.add(Txn.Op.newBuilder().setPut(batch.get(i)).build());
-                        missing += check.getFailedCompare() == 0 ? 1 : 0;
-                    }
+                int missing;
+                if (expectsNewKeys && areAllMissing(batch)) {
+                    batch.forEach(
+                            put -> puts.add(Txn.Op.newBuilder().setPut(put).build()));
+                    missing = batch.size();
+                } else {
+                    missing = compare(batch, puts);
                 }
+                expectsNewKeys = missing == batch.size();
                 if (!puts.isEmpty()) {
                     changes.accept(WideTxn.of(puts));
                 }
@@ -202,6 +202,34 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 process(batch.subList(0, batch.size() / 2), changes);
                 process(batch.subList(batch.size() / 2, batch.size()), changes);
             }
+        }
+
+        /** Asks only whether the keys exist, which is far cheaper than sending their values. */
+        private boolean areAllMissing(List<Txn.Put> batch) {
+            TxnResult found = requests.read(WideTxn.ofConditions(batch.stream()
+                    .map(put -> KvRequests.comparedWithZero(
+                            put.getKey(), Txn.Compare.Target.VERSION, Txn.Compare.Relation.EQUAL))
+                    .toList()));
+            revision = found.getRevision();
+            return found.getResultsList().stream()
+                    .noneMatch(group -> group.getTxn().hasFailedCompare());
+        }
+
+        /** Adds a put for each key that differs, and returns how many keys do not exist. */
+        private int compare(List<Txn.Put> batch, List<Txn.Op> puts) {
+            TxnResult found = requests.read(
+                    WideTxn.of(batch.stream().map(Pass::comparison).toList()));
+            revision = found.getRevision();
+            List<TxnResult.OpResult> results = WideTxn.results(found, batch.size());
+            int missing = 0;
+            for (int i = 0; i < batch.size(); i++) {
+                TxnResult check = results.get(i).getTxn();
+                if (check.hasFailedCompare()) {
+                    puts.add(Txn.Op.newBuilder().setPut(batch.get(i)).build());
+                    missing += check.getFailedCompare() == 0 ? 1 : 0;
+                }
+            }
+            return missing;
         }
 
         private static Failure tooLarge(Failure cause, Txn.Put put) {

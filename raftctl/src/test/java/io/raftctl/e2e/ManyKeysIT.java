@@ -44,6 +44,15 @@ class ManyKeysIT {
     }
 
     @Test
+    void anImportFindsTheFewOldKeysAmongNewOnes() {
+        Cli cli = start().stdin(lines(3300, "v"));
+        cluster.look("kv", "put", "k249", "v249");
+        cluster.look("kv", "put", "k3199", "other");
+        assertThat(cli.run("kv", "import", "-y").out())
+                .contains("3298 created, 1 replaced, 1 already equal");
+    }
+
+    @Test
     void aDeletionInBatchesTakesARevisionForEachAndSparesTheNeighbours() {
         Cli cli = start();
         assertThat(cli.stdin(lines(250, "v")).run("kv", "import").out()).contains("250 created");
@@ -54,8 +63,7 @@ class ManyKeysIT {
         assertThat(deleted.err()).contains("Deleted 250 keys");
         assertThat(deleted.out()).isEqualTo((before + 5) + "\n");
         assertThat(cli.run("kv", "scan", "--count-only").out()).isEqualTo("2\n");
-        assertThat(cli.run("kv", "del", "--prefix", "k", "--batch", "50", "-y")
-                        .out())
+        assertThat(cli.run("kv", "del", "--prefix", "k", "--batch", "50", "-y").out())
                 .isEqualTo("unchanged\n");
         assertThat(cli.run("kv", "del", "--prefix", "", "--force", "--batch", "1", "-y")
                         .out())
