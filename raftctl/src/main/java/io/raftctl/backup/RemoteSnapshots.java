@@ -108,8 +108,7 @@ public final class RemoteSnapshots {
     /** With {@code early}, the result may be {@linkplain #isFinished unfinished}. */
     public SnapshotInfo take(long minIndex, boolean early, ProgressReporter progress) {
         Request.Builder take = Request.newBuilder()
-                .setSnapshotTake(
-                        SnapshotTake.newBuilder().setEnough(minIndex).setEarly(early));
+                .setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex).setEarly(early));
         Duration patience = REPORT_INTERVAL;
         while (true) {
             Outcome outcome = attempt(take, deadline.left(patience));

@@ -80,7 +80,7 @@ final class CurrentBackup {
         try (ProgressReporter progress = globals.progress()) {
             snapshots.awaitApplied(minIndex, progress);
             for (int attempt = 1; ; attempt++) {
-                SnapshotInfo taken = 
+                SnapshotInfo taken =
                         snapshots.take(minIndex, target != null && attempt == 1, progress);
                 if (taken.getIndex() < minIndex) {
                     throw new Failure(
@@ -197,9 +197,7 @@ final class CurrentBackup {
             if (!contents.checksum().equals(in.digest())) {
                 throw new DamageException(
                         snapshots.name() + " has the wrong SHA-256",
-                        List.of(
-                                "received " + contents.checksum(),
-                                "expected " + in.digest()));
+                        List.of("received " + contents.checksum(), "expected " + in.digest()));
             }
             return contents;
         } catch (DamageException e) {

@@ -63,8 +63,8 @@ final class OfflineRestore {
             plan.carryOut(
                     globals,
                     args.dryRun,
-                    () -> created[0] = NewCluster.create(
-                            source, args.bump, args.directory, args.id, address));
+                    () -> created[0] =
+                            NewCluster.create(source, args.bump, args.directory, args.id, address));
             globals.output().print(new Report(args, address, file.input(), contents, created[0]));
         }
     }

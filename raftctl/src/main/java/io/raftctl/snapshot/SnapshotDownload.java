@@ -4,15 +4,15 @@ import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.wire.SnapshotInfo;
-import java.io.IOException;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
 /**
- * A stream that downloads a snapshot from a node in chunks. Each chunk is also passed to a
- * sink, so the caller can verify the snapshot while saving it. If the node is still writing
- * the snapshot, the stream follows it, and ends only when the node has stored it.
+ * A stream that downloads a snapshot from a node in chunks. Each chunk is also passed to a sink, so
+ * the caller can verify the snapshot while saving it. If the node is still writing the snapshot,
+ * the stream follows it, and ends only when the node has stored it.
  */
 final class SnapshotDownload extends InputStream {
     /** Receives the chunks in order. */
@@ -32,10 +32,7 @@ final class SnapshotDownload extends InputStream {
     private long done;
 
     SnapshotDownload(
-            RemoteSnapshots snapshots,
-            SnapshotInfo snapshot,
-            Sink to,
-            ProgressReporter progress) {
+            RemoteSnapshots snapshots, SnapshotInfo snapshot, Sink to, ProgressReporter progress) {
         this.snapshots = snapshots;
         this.snapshot = snapshot;
         this.to = to;

@@ -63,7 +63,8 @@ class EarlyDownloadTest {
         });
         cluster.on(
                 OpCase.SNAPSHOT_READ,
-                (node, request, body) -> (reads.size() > 1 ? reads.remove() : reads.element()).get());
+                (node, request, body) ->
+                        (reads.size() > 1 ? reads.remove() : reads.element()).get());
     }
 
     @AfterEach

@@ -10,6 +10,7 @@ import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+
 import org.jspecify.annotations.Nullable;
 
 /**
