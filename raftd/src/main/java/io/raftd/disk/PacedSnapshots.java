@@ -9,6 +9,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * reads the factor is only {@value #READ_FACTOR}, because a peer or client is waiting for the data.
  * A pause ends as soon as the log is idle, so a light load costs a snapshot little time. One for
  * which entries would have to wait is written at full speed.
+ *
+ * <p>A client may download a snapshot while it is written, which adds to the work for each MiB. So
+ * each MiB that a client has read doubles one of the writer's pauses. The reads do not pause.
  */
 public final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
@@ -40,6 +44,9 @@ public final class PacedSnapshots implements SnapshotStore {
     /** The total busy time of the log's disk thread, in ns, as of the previous {@link #read}. */
     private long lastRead;
 
+    /** The bytes that clients have read of the unfinished snapshot, and no pause has paid for. */
+    private final AtomicLong downloaded = new AtomicLong();
+
     /**
      * Wraps a snapshot store.
      *
@@ -54,6 +61,7 @@ public final class PacedSnapshots implements SnapshotStore {
 
     @Override
     public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
+        downloaded.set(0);
         return snapshots.write(point, new StateMachine.View() {
             @Override
             public void writeTo(OutputStream out) throws IOException {
@@ -93,8 +101,9 @@ public final class PacedSnapshots implements SnapshotStore {
         private void advance(int bytes) {
             written += bytes;
             if (written >= STEP) {
+                boolean followed = downloaded.getAndUpdate(n -> n < STEP ? n : n - STEP) >= STEP;
                 if (!state.isUrgent()) {
-                    yieldToLog(WRITE_FACTOR, since);
+                    yieldToLog(followed ? 2 * WRITE_FACTOR : WRITE_FACTOR, since);
                 }
                 written = 0;
                 since = busy.getAsLong();
@@ -127,10 +136,11 @@ public final class PacedSnapshots implements SnapshotStore {
         return snapshots.read(snapshot, offset, maxBytes);
     }
 
-    /** Needs no pause, because the reader cannot be faster than the paced writer. */
     @Override
     public byte[] readUnfinished(SnapshotPoint point, long offset, int length) throws IOException {
-        return snapshots.readUnfinished(point, offset, length);
+        byte[] bytes = snapshots.readUnfinished(point, offset, length);
+        downloaded.addAndGet(bytes.length);
+        return bytes;
     }
 
     @Override

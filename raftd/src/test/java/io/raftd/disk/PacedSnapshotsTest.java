@@ -41,6 +41,11 @@ class PacedSnapshotsTest {
         }
 
         @Override
+        public byte[] readUnfinished(SnapshotPoint point, long offset, int length) {
+            return new byte[length];
+        }
+
+        @Override
         public byte[] read(Snapshot snapshot, long offset, int maxBytes) {
             return new byte[] {(byte) offset};
         }
@@ -100,6 +105,19 @@ class PacedSnapshotsTest {
         write(3 * KIB + 1, MS / 100);
         long step = KIB * MS / 100;
         assertThat(paused()).isEqualTo(3 * 19 * step);
+    }
+
+    @Test
+    void eachMibThatAClientReadsMeanwhileDoublesOnePause() throws IOException {
+        paced.readUnfinished(POINT, 0, KIB * KIB);
+        paced.write(POINT, out -> {
+            paced.readUnfinished(POINT, 0, 2 * KIB * KIB);
+            for (int i = 0; i < 5; i++) {
+                busy += MS;
+                out.write(new byte[KIB * KIB]);
+            }
+        });
+        assertThat(paused()).isEqualTo((5 + 2) * 19 * MS);
     }
 
     @Test
