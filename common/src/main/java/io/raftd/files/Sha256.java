@@ -1,5 +1,7 @@
 package io.raftd.files;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -16,6 +18,16 @@ public final class Sha256 {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Reads a stream to its end, and returns its digest in hexadecimal. */
+    public static String hexOf(InputStream in) throws IOException {
+        Sha256 sha = new Sha256();
+        byte[] buffer = new byte[128 << 10];
+        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+            sha.update(buffer, 0, length);
+        }
+        return sha.hex();
     }
 
     public void update(byte[] b, int offset, int length) {

@@ -13,6 +13,7 @@ import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Output;
 import io.raftd.files.AtomicFile;
+import io.raftd.files.Sha256;
 import io.raftd.files.WriteBehind;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -110,16 +111,11 @@ final class CurrentBackup {
                 e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e));
         try (AtomicFile file = AtomicFile.create(target, errors);
                 WriteBehind out = new WriteBehind(file.stream())) {
-            Fingerprint written = new Fingerprint();
-            SnapshotDownload.Sink sink = chunk -> {
-                written.add(chunk, chunk.length);
-                out.write(chunk);
-            };
-            Contents contents = download(snapshots, taken, sink, progress);
+            Contents contents = download(snapshots, taken, out::write, progress);
             out.flush();
             // The download was parsed already, so equal bytes are enough.
             readBack(globals, file, target, contents.fileBytes(), in -> {
-                requireSame(written.matches(in));
+                requireSame(Sha256.hexOf(in), contents.checksum());
                 return contents;
             });
             file.publish();
@@ -134,13 +130,13 @@ final class CurrentBackup {
             Globals globals, AtomicFile file, Path target, long bytes, String checksum) {
         return readBack(globals, file, target, bytes, in -> {
             Contents stored = SnapshotFile.read(target.toString(), in);
-            requireSame(stored.checksum().equals(checksum));
+            requireSame(stored.checksum(), checksum);
             return stored;
         });
     }
 
-    private static void requireSame(boolean same) {
-        if (!same) {
+    private static void requireSame(String checksum, String expected) {
+        if (!checksum.equals(expected)) {
             throw new DamageException("its content has changed", List.of());
         }
     }
