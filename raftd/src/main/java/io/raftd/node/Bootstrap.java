@@ -64,6 +64,9 @@ final class Bootstrap {
     private @Nullable String caller;
     private long greetAt;
 
+    /** Whether this node has heard from another for the first time since its last greeting. */
+    private boolean hasNews;
+
     /**
      * The cluster to join. {@code genesis} is the cluster's first log entry, or null if this node
      * starts with an empty log.
@@ -125,6 +128,7 @@ final class Bootstrap {
             } else if (list.contains(new Listed(g.from().node(), g.address()).toString())) {
                 if (heard.put(g.from().node(), g) == null) {
                     hint = waitingHint();
+                    hasNews = true;
                 }
             }
         }
@@ -155,19 +159,31 @@ final class Bootstrap {
         if (target != null) {
             return target;
         }
-        if (now - greetAt >= 0) {
+        if (hasNews || now - greetAt >= 0) {
+            hasNews = false;
             greetAt = now + GREETING_INTERVAL;
             // A node that knows of a cluster withdraws its part in forming another.
             List<ReplicaId> ready = sawExistingCluster ? List.of(self) : replicas();
-            Greeting greeting =
-                    new Greeting(self, options.address(), null, list, ready, now - quietFrom < 0);
-            for (Listed peer : options.bootstrap()) {
-                if (!peer.node().equals(self.node())) {
-                    transport.send(peer.address(), greeting);
-                }
-            }
+            sendToOthers(
+                    new Greeting(self, options.address(), null, list, ready, now - quietFrom < 0));
         }
         return !areAllMissed(now) && mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
+    }
+
+    /**
+     * Sends a durable first entry to the other listed nodes. One that misses it gets it in answer
+     * to its next greeting.
+     */
+    void announce(UUID cluster, Entry genesis) {
+        sendToOthers(new Bootstrapped(self, options.address(), cluster, genesis));
+    }
+
+    private void sendToOthers(BootstrapMessage message) {
+        for (Listed peer : options.bootstrap()) {
+            if (!peer.node().equals(self.node())) {
+                transport.send(peer.address(), message);
+            }
+        }
     }
 
     /** Returns this replica and all replicas that it has heard from, sorted. */
@@ -179,15 +195,17 @@ final class Bootstrap {
         return all;
     }
 
+    /** Returns whether this node is the first in the list, which alone may form the cluster. */
+    boolean isFirst() {
+        return !list.isEmpty() && options.bootstrap().get(0).node().equals(self.node());
+    }
+
     private boolean mayFormCluster() {
-        List<Listed> bootstrap = options.bootstrap();
-        if (sawExistingCluster
-                || bootstrap.isEmpty()
-                || !bootstrap.get(0).node().equals(self.node())) {
+        if (sawExistingCluster || !isFirst()) {
             return false;
         }
         List<ReplicaId> all = replicas();
-        return all.size() == bootstrap.size()
+        return all.size() == list.size()
                 && heard.values().stream().allMatch(g -> g.heard().equals(all));
     }
 

@@ -135,6 +135,10 @@ final class JoiningState {
                 Raft raft =
                         enter.apply(target.cluster(), new StoredState(HardState.NONE, null, log));
                 if (genesis != null) {
+                    raft.bootstrapped(bootstrap.isFirst());
+                    if (bootstrap.isFirst()) {
+                        bootstrap.announce(target.cluster(), genesis);
+                    }
                     ports.events()
                             .accept(new Event.ConfigurationChanged(
                                     0, genesis.index(), raft.configuration()));

@@ -177,6 +177,17 @@ public final class Node {
         }
     }
 
+    /**
+     * Reports that the node has opened its port. A sole voter then campaigns at once, unless it has
+     * the autopilot. Its directory may be an old copy from before the cluster grew by itself, so it
+     * leaves the other members an election timeout to call.
+     */
+    public void started() {
+        if (cluster != null && !options.autopilot()) {
+            cluster.raft.campaignIfSoleVoter();
+        }
+    }
+
     /** Queues an input for the next turn. */
     public void offer(Input input) {
         inbox.add(input);

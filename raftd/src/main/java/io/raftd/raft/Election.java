@@ -32,6 +32,16 @@ final class Election {
     /** The factor by which the next election may exceed the usual timeout. */
     private int patience = 1;
 
+    /** Set if this replica has skipped its first election timeout. */
+    private @Nullable Haste haste;
+
+    /**
+     * A period in which this replica knows that nobody leads. It lasts while the term is unchanged.
+     *
+     * @param until when it ends at the latest, in ns
+     */
+    private record Haste(long term, long until, String reason) {}
+
     Election(Raft raft) {
         this.raft = raft;
     }
@@ -41,11 +51,16 @@ final class Election {
      * its timer instead.
      */
     void timeout() {
-        long deadline = deadline();
+        if (haste != null && (raft.term() != haste.term || raft.now() - haste.until >= 0)) {
+            haste = null;
+        }
+        long deadline = haste == null ? deadline() : soon();
         @Nullable String hindrance = hindrance();
-        raft.outbox()
-                .event(new Event.ElectionTimeout(
-                        raft.term(), raft.recorder().hearing(), hindrance));
+        if (haste == null) {
+            raft.outbox()
+                    .event(new Event.ElectionTimeout(
+                            raft.term(), raft.recorder().hearing(), hindrance));
+        }
         if (hindrance != null) {
             raft.follow(null, hindrance);
             return;
@@ -74,7 +89,20 @@ final class Election {
         raft.become(new Follower(null, soon()), leader + " is gone");
     }
 
-    private static String motive(LeaderContact hearing) {
+    /**
+     * Schedules a campaign for this turn, because nobody leads. The other voters may still be
+     * starting, and miss the request for their pre-votes. So for one election timeout, this replica
+     * repeats it about once per heartbeat interval.
+     */
+    void hasten(Follower f, String reason) {
+        haste = new Haste(raft.term(), raft.now() + raft.settings().electionTimeout(), reason);
+        f.deadline = raft.now();
+    }
+
+    private String motive(LeaderContact hearing) {
+        if (haste != null) {
+            return haste.reason;
+        }
         return hearing.gone()
                 ? "the leader is gone"
                 : "no leader was heard for an election timeout";

@@ -115,6 +115,40 @@ public final class Raft {
         this.nextContext = firstContext;
     }
 
+    /**
+     * Reports that this replica has just been created as an initial member. It has promised no
+     * leader to withhold its vote, so it votes at once.
+     *
+     * @param first whether it has created the cluster. Only that member campaigns at once, so that
+     *     the vote is not split.
+     */
+    public void bootstrapped(boolean first) {
+        forgetLeader();
+        if (first && role instanceof Follower f) {
+            election.hasten(f, "the cluster is new");
+        }
+    }
+
+    /**
+     * Campaigns without waiting for the election timeout if this replica's own vote is a quorum,
+     * because nobody else can then be elected. With a read lease it does wait, since a restarted
+     * voter keeps any promise that it may have made.
+     */
+    public void campaignIfSoleVoter() {
+        if (role instanceof Follower f
+                && f.leader() == null
+                && configuration().lease() == null
+                && Majority.reached(configuration(), self::equals)) {
+            forgetLeader();
+            election.hasten(f, "it is the only voter");
+        }
+    }
+
+    /** Lets this replica vote and campaign, however recently it has heard from a leader. */
+    private void forgetLeader() {
+        leaderHeardAt = now - settings.electionTimeout();
+    }
+
     /** Begins a turn. {@code nowNs} must never decrease. The wall time is for display only. */
     public void advance(long nowNs, long wallTimeMs) {
         if (nowNs - now < 0) {
@@ -366,7 +400,7 @@ public final class Raft {
         }
         boolean isLeader = role instanceof Follower f && peer.equals(f.leader());
         if (isLeader && configuration().lease() == null) {
-            leaderHeardAt = now - settings.electionTimeout();
+            forgetLeader();
             election.leaderGone(peer);
         }
     }

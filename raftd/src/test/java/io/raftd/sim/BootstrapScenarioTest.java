@@ -9,6 +9,8 @@ import io.raftd.names.MemberState;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulated scenarios for bootstrapping a cluster from a list of initial members. */
 class BootstrapScenarioTest {
@@ -24,6 +26,30 @@ class BootstrapScenarioTest {
                 .contains(" to connect to n1 at ");
         world.nodes().get(2).start();
         world.settle();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5})
+    void newClusterDoesNotWaitForAnElectionTimeout(int nodes) {
+        for (long seed = 1; seed <= 3; seed++) {
+            Simulator world = new Simulator(SimPlan.calm(seed, nodes));
+            world.start();
+            world.await("a node leads", SECOND * 3 / 4, () -> world.leader() != null);
+            world.settle();
+            assertThat(status(world.node("n1")).term()).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartedSoleVoterWaitsOnlyWithTheAutopilot(boolean autopilot) {
+        Simulator world = Simulator.operated(SimPlan.calm(1, 1), 1, autopilot ? 1 : 0, 200);
+        world.await("it leads", 5 * SECOND, () -> world.leader() != null);
+        world.node("n1").kill();
+        world.node("n1").start();
+        world.run(SECOND / 2);
+        assertThat(world.leader() == null).isEqualTo(autopilot);
+        world.await("it leads again", 2 * SECOND, () -> world.leader() != null);
     }
 
     @Test
