@@ -399,6 +399,10 @@ public final class Node {
                         f.maxBytes(),
                         entries -> c.raft.fetched(f, entries),
                         () -> c.raft.fetched(f, List.of())));
+        if (!ready.fetches().isEmpty()) {
+            // The disk reads while this thread applies.
+            disk.start();
+        }
         c.machine.apply(ready.committed(), new Quota(APPLIED_PER_TURN), (e, result) -> {
             c.requests.applied(e, result);
             c.upkeep.applied(e);

@@ -81,15 +81,26 @@ final class ApplyQueue {
             return List.of();
         }
         List<Entry> next = log.inMemory(handedOut + 1, commit, maxBytes);
-        if (next.isEmpty()) {
+        boolean onDisk = next.isEmpty();
+        if (onDisk) {
             next = takeFetched();
         }
-        if (next.isEmpty() && !fetching) {
+        handedOut += next.size();
+        if (onDisk && !fetching && (next.isEmpty() || mayReadAhead(next))) {
             fetching = true;
             outbox.fetch(new Fetch(self, handedOut + 1, maxBytes));
         }
-        handedOut += next.size();
         return next;
+    }
+
+    /**
+     * Returns whether to fetch the following batch while this one is applied. An entry that exceeds
+     * the size of a batch prevents that, so that the heap never holds two of those.
+     */
+    private boolean mayReadAhead(List<Entry> batch) {
+        return handedOut < commit
+                && batch.get(0).length() <= maxBytes
+                && log.inMemory(handedOut + 1, handedOut + 1, maxBytes).isEmpty();
     }
 
     /**

@@ -201,6 +201,31 @@ class RestartTest {
         }
     }
 
+    @Test
+    void readsTheNextBatchWhileOneIsAppliedUnlessThatExceedsTheLimit() {
+        TermLog log = cluster.log(1, 1, 1);
+        LogSummary all = log.summary();
+        List<Entry> second = log.slice(2, 2);
+        Raft raft = new Raft(
+                TestCluster.id("n1"),
+                new Settings(3, 1, 150, 300, 0, second.get(0).length()),
+                bound -> 0,
+                new StoredState(
+                        new HardState(1, null),
+                        null,
+                        new LogSummary(
+                                1, 0, 4, all.lastCrc(), 0, all.terms(), all.configurations(), 3)),
+                0);
+        raft.fetched(raft.ready(true).fetches().get(0), log.slice(1, 1));
+        assertThat(raft.ready(true).fetches()).as("beside a large entry").isEmpty();
+        raft.fetched(raft.ready(true).fetches().get(0), second);
+        Ready ready = raft.ready(true);
+        assertThat(ready.committed()).isEqualTo(second);
+        assertThat(ready.fetches()).extracting(Fetch::from).containsExactly(3L);
+        raft.fetched(ready.fetches().get(0), log.slice(3, 4));
+        assertThat(raft.ready(true).fetches()).as("after the commit index").isEmpty();
+    }
+
     /** Compacted entries are committed, so they match the log of every leader. */
     @Test
     void acceptsAppendThatStartsBeforeFirstIndex() {

@@ -134,6 +134,22 @@ class DataDirectoryTest {
     }
 
     @Test
+    void readTakesExactlyTheEntriesThatFitAcrossMarksAndSegments() {
+        for (int size : new int[] {9000, 10, 20_000, 20_000, 10, 10, 30_000, 9000, 9000, 10}) {
+            d.append(1, size).idle();
+        }
+        for (int from = 1; from <= d.log.size(); from++) {
+            int bytes = d.log.get(from - 1).length();
+            for (int last = from + 1; last <= d.log.size(); last++) {
+                bytes += d.log.get(last - 1).length();
+                assertThat(d.storage().read(from, bytes)).isEqualTo(d.log.subList(from - 1, last));
+                assertThat(d.storage().read(from, bytes - 1))
+                        .isEqualTo(d.log.subList(from - 1, last - 1));
+            }
+        }
+    }
+
+    @Test
     void laterWriteReplacesEarlierWriteInSameBatch() {
         List<Entry> first = entries(GENESIS, 1, 3, 10);
         List<Entry> second = entries(first.get(0), 2, 1, 20);

@@ -5,6 +5,7 @@ import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.Segment.Slot;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,18 +21,33 @@ record LiveSegmentReader(FailStopFiles disk, Segment segment) {
         return scan(index, SegmentScanner::place);
     }
 
-    /** Reads at least one entry, and goes on until the entries exceed {@code bytes}. */
+    /**
+     * Reads at least one entry, and then those that fit into {@code bytes}. One more may follow
+     * that does not fit.
+     */
     List<Entry> read(long from, int bytes) {
         return scan(from, scanner -> {
             List<Entry> entries = new ArrayList<>();
-            long total = 0;
+            long room = bytes;
+            Entry entry;
             do {
-                Entry entry = SegmentScanner.copy(scanner.nextRecord());
+                entry = SegmentScanner.copy(scanner.nextRecord());
                 entries.add(entry);
-                total += entry.length();
-            } while (total <= bytes && scanner.index() < segment.nextIndex());
+                room -= entry.length();
+                // A look at the next length takes a system call, so it is only for the last ones.
+            } while (scanner.index() < segment.nextIndex()
+                    && (entry.length() <= room || lengthAt(scanner.position()) <= room));
             return entries;
         });
+    }
+
+    /** Returns the unverified length of the first record from a position on. */
+    private int lengthAt(long position) {
+        ByteBuffer word = ByteBuffer.allocate(Integer.BYTES);
+        disk.read(segment.file(), position, word);
+        return word.getInt(0) == FsyncMark.MAGIC
+                ? lengthAt(position + FsyncMark.BYTES)
+                : word.getInt(0);
     }
 
     /** Verifies the header, and some records and marks. Returns the index after them. */

@@ -386,8 +386,12 @@ public final class SegmentedLog {
         List<Entry> entries = new ArrayList<>();
         int room = maxBytes;
         for (long next = from; next <= last; next = from + entries.size()) {
-            for (Entry entry :
-                    new LiveSegmentReader(disk, segments.get(holding(next))).read(next, room)) {
+            Segment segment = segments.get(holding(next));
+            if (next > Math.max(from, segment.firstIndex())) {
+                // The reader has stopped within the segment, before an entry that does not fit.
+                break;
+            }
+            for (Entry entry : new LiveSegmentReader(disk, segment).read(next, room)) {
                 if (entry.length() > room && !entries.isEmpty()) {
                     return entries;
                 }
