@@ -159,6 +159,27 @@ class SnapshotFormatTest {
         }
     }
 
+    /** The reader hashes in buffers of four blocks, and uses them again from the fifth on. */
+    @Test
+    void digestIsRightWhereverTheFileEndsInABuffer() throws IOException {
+        int overhead = snapshotOf(23 * BLOCK).bytes().length - 23 * BLOCK;
+        for (int beyond : new int[] {-1, 0, 1, 31, 32, 33, 44, 45}) {
+            PeerSnapshot taken = snapshotOf(24 * BLOCK - overhead + beyond);
+            assertThat(taken.bytes()).hasSize(24 * BLOCK + beyond);
+            InputStream trickle = new ByteArrayInputStream(taken.bytes()) {
+                @Override
+                public synchronized int read(byte[] b, int from, int length) {
+                    return super.read(b, from, Math.min(length, 100_003));
+                }
+            };
+            assertThat(new SnapshotReader(trickle).end()).isEqualTo(taken.snapshot());
+        }
+    }
+
+    private static PeerSnapshot snapshotOf(int size) {
+        return PeerSnapshot.of(CLUSTER, PeerSnapshot.point(ENTRY), BlobMachine.of(size, size));
+    }
+
     @Test
     void outputIsIndependentOfWriteSizes() {
         BlobMachine blob = BlobMachine.of(1, 3 * BLOCK + 17);

@@ -4,7 +4,6 @@ import io.raftd.files.SectorPadding;
 import io.raftd.files.Sha256;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * IOException means that the input cannot be read.
  */
 public final class SnapshotReader {
-    private final InputStream in;
-    private final Sha256 sha = new Sha256();
+    private final HashedInput in;
     private final SnapshotHeader header;
     private final byte[] block = new byte[SnapshotWriter.BLOCK_HEADER + SnapshotWriter.BLOCK];
     private final State state = new State();
@@ -54,7 +52,7 @@ public final class SnapshotReader {
 
     /** Reads the header of a snapshot. The caller must close {@code in}. */
     public SnapshotReader(InputStream in) throws IOException {
-        this.in = new BufferedInputStream(in, 2 * SnapshotWriter.BLOCK);
+        this.in = new HashedInput(in);
         this.header = readHeader();
     }
 
@@ -138,7 +136,7 @@ public final class SnapshotReader {
         while (hasMore()) {
             at = limit;
         }
-        return new Snapshot(header.point(), position, sha.hex());
+        return new Snapshot(header.point(), position, in.endHash().hex());
     }
 
     private SnapshotHeader readHeader() throws IOException {
@@ -218,6 +216,7 @@ public final class SnapshotReader {
         byte[] trailer = new byte[SnapshotWriter.TRAILER];
         int sum = trailer.length - Sha256.BYTES;
         int n = Integer.BYTES + fill(trailer, Integer.BYTES, sum - Integer.BYTES);
+        Sha256 sha = in.endHash();
         byte[] actual = sha.soFar();
         n += n < sum ? 0 : fill(trailer, sum, Sha256.BYTES);
         if (n < trailer.length) {
@@ -231,7 +230,8 @@ public final class SnapshotReader {
         if (!Arrays.equals(trailer, sum, trailer.length, actual, 0, actual.length)) {
             throw damage("the trailer's SHA-256 does not match the content");
         }
-        skipPadding();
+        sha.update(actual, 0, actual.length);
+        skipPadding(sha);
         ended = true;
     }
 
@@ -239,8 +239,9 @@ public final class SnapshotReader {
      * Reads the optional {@link SectorPadding}, a suffix that etcd's clients require in a
      * downloaded snapshot. Nothing else may follow the trailer.
      */
-    private void skipPadding() throws IOException {
-        byte[] rest = in.readNBytes(SectorPadding.MAX_BYTES + 1);
+    private void skipPadding(Sha256 sha) throws IOException {
+        byte[] rest = new byte[SectorPadding.MAX_BYTES + 1];
+        rest = Arrays.copyOf(rest, in.read(rest, 0, rest.length));
         if (rest.length > 0 && !Arrays.equals(rest, SectorPadding.append(sha, position))) {
             offset = position;
             throw damage("extra bytes follow the end");
@@ -249,8 +250,7 @@ public final class SnapshotReader {
     }
 
     private int fill(byte[] b, int from, int length) throws IOException {
-        int n = in.readNBytes(b, from, length);
-        sha.update(b, from, n);
+        int n = in.read(b, from, length);
         position += n;
         return n;
     }
