@@ -177,13 +177,9 @@ public final class Node {
         }
     }
 
-    /**
-     * Reports that the node has opened its port. A sole voter then campaigns at once, unless it has
-     * the autopilot. Its directory may be an old copy from before the cluster grew by itself, so it
-     * leaves the other members an election timeout to call.
-     */
+    /** Reports that the node has opened its port, so that it may begin an election. */
     public void started() {
-        if (cluster != null && !options.autopilot()) {
+        if (cluster != null) {
             cluster.raft.campaignIfSoleVoter();
         }
     }

@@ -130,13 +130,15 @@ public final class Raft {
     }
 
     /**
-     * Campaigns without waiting for the election timeout if this replica's own vote is a quorum,
-     * because nobody else can then be elected. With a read lease it does wait, since a restarted
-     * voter keeps any promise that it may have made.
+     * Campaigns without waiting for the election timeout if this replica's own vote is a quorum and
+     * it has not voted yet, as at the first start after a restore. One that has voted does wait:
+     * its directory may be an old copy from before the cluster grew, whose leader then has time to
+     * call. It also waits with a read lease, to keep any promise that it may have made.
      */
     public void campaignIfSoleVoter() {
         if (role instanceof Follower f
                 && f.leader() == null
+                && vote == null
                 && configuration().lease() == null
                 && Majority.reached(configuration(), self::equals)) {
             forgetLeader();

@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.VoteReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a replica that has just started need not wait for its election timeout. */
 class FirstElectionTest {
@@ -39,28 +42,34 @@ class FirstElectionTest {
     }
 
     @Test
-    void learnerNeitherDelaysTheSoleVoterNorCampaigns() {
-        TestCluster cluster = TestCluster.of(2);
-        cluster.elect("n1");
-        cluster.change("n1", List.of("n1"), List.of("n2"));
-        cluster.elapse(HEARTBEAT);
-        restart(cluster, "n2");
-        restart(cluster, "n1");
-        assertThat(cluster.leader()).isEqualTo("n1");
-        assertThat(cluster.raft("n2").term()).isEqualTo(2);
-    }
-
-    @Test
-    void soleVoterWaitsForTheReadLease() {
+    void soleVoterThatHasLedBeforeLeavesTimeForACall() {
         TestCluster cluster = TestCluster.of(1);
         cluster.elect("n1");
-        cluster.lease("n1", new ReadLease(3 * ELECTION_TIMEOUT, 250_000));
-        cluster.settle();
         restart(cluster, "n1");
-        cluster.elapse(3 * ELECTION_TIMEOUT - 1);
         assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.FOLLOWER);
-        cluster.elapse(ELECTION_TIMEOUT);
+        cluster.elapse(2 * ELECTION_TIMEOUT);
         assertThat(cluster.leader()).isEqualTo("n1");
+    }
+
+    /** n3 misses the election, and so becomes the only voter without having voted. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void soleVoterWaitsForTheReadLease(boolean leased) {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.isolate("n3");
+        cluster.elect("n1");
+        cluster.heal();
+        cluster.lose(TimeoutNow.class::isInstance);
+        cluster.elapse(2 * HEARTBEAT);
+        if (leased) {
+            cluster.lease("n1", new ReadLease(3 * ELECTION_TIMEOUT, 250_000));
+            cluster.settle();
+        }
+        cluster.change("n1", List.of("n3"), List.of("n1", "n2"));
+        cluster.elapse(HEARTBEAT);
+        restart(cluster, "n3");
+        assertThat(cluster.raft("n3").roleName())
+                .isEqualTo(leased ? RoleName.FOLLOWER : RoleName.LEADER);
     }
 
     @Test

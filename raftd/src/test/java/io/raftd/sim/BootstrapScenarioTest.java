@@ -40,18 +40,6 @@ class BootstrapScenarioTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void restartedSoleVoterWaitsOnlyWithTheAutopilot(boolean autopilot) {
-        Simulator world = Simulator.operated(SimPlan.calm(1, 1), 1, autopilot ? 1 : 0, 200);
-        world.await("it leads", 5 * SECOND, () -> world.leader() != null);
-        world.node("n1").kill();
-        world.node("n1").start();
-        world.run(SECOND / 2);
-        assertThat(world.leader() == null).isEqualTo(autopilot);
-        world.await("it leads again", 2 * SECOND, () -> world.leader() != null);
-    }
-
     @Test
     void theOthersNameTheNodeThatTheyWaitFor() {
         Simulator world = new Simulator(SimPlan.calm(1, 2));
