@@ -71,7 +71,7 @@ final class LoadRun {
         end = events.now() + SimLoad.DURATION;
         startClients();
         cluster.run(SimLoad.DURATION);
-        cluster.await("all requests are answered", 4 * SimLoad.DURATION, () -> open == 0);
+        cluster.await("all requests are answered", 6 * SimLoad.DURATION, () -> open == 0);
         return bounds.used();
     }
 

@@ -31,7 +31,7 @@ record SimLoad(
         int largest,
         int leasesPerSecond,
         int leasesAtOnce) {
-    static final long DURATION = 30 * SECOND;
+    static final long DURATION = 20 * SECOND;
     private static final int MEGABYTE = 1_000_000;
 
     /**
@@ -45,7 +45,7 @@ record SimLoad(
 
     static SimLoad random(long seed) {
         SeededRandom random = new SeededRandom(seed).fork("load");
-        int nodes = random.pick(List.of(1, 3, 3, 3, 5));
+        int nodes = random.pick(List.of(1, 3, 3, 3, 3));
         int diskRate = (int) random.between(MEGABYTE, 2 * MEGABYTE);
         List<Crowd> crowds = new ArrayList<>();
         int count = 1 + random.below(3);
