@@ -116,7 +116,7 @@ class FairQueueTest {
         for (int step = 0; step < 20_000; step++) {
             while (!senders.isEmpty()) {
                 int client = senders.remove();
-                long cost = 1 + random.nextInt(1 << largestBits[client]);
+                long cost = 1L + random.nextInt(1 << largestBits[client]);
                 items.add(
                         client, new Item(client, cost, served + 2 * backlog + (2 << 20)), cost, 0);
                 backlog += cost;
