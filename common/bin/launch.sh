@@ -149,7 +149,7 @@ default_heap=1
 # -XX:MaxRAMPercentage.
 use_archive=1 heap_size=
 operator_names=' '
-for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-} $operator_flags; do
+for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $operator_flags ${_JAVA_OPTIONS-}; do
     case $flag in
     -XX:+Use*GC) collector='' generations='' ;;
     -Xmx* | -XX:MaxHeapSize=*) default_heap='' heap_size=${flag#*[x=]} heap_size=${heap_size#*=} ;;
@@ -206,20 +206,21 @@ size_heap() {
 
 # Sets $mib to the size of the heap. Fails if that is unknown.
 heap_in_mib() {
-    case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 1 ;; esac
+    case ${heap_size%[gGmMkK]} in '' | 0* | *[!0-9]*) return 1 ;; esac
     case $heap_size in
     *[gG]) mib=$((${heap_size%?} * 1024)) ;;
     *[mM]) mib=${heap_size%?} ;;
+    *[kK]) mib=$((${heap_size%?} >> 10)) ;;
     *) mib=$((heap_size >> 20)) ;;
     esac
 }
 
 # Starts the heap with at most 512 MiB, so that it grows only as the data does. A collector lets
 # garbage pile up in proportion to the heap's current size. An operator who has sized the initial
-# heap or the young generation keeps that choice.
+# heap or the initial young generation keeps that choice.
 start_heap_small() {
     case $operator_names in
-    *' Xm'[sn]* | *' Initial'[HR]* | *' MinHeapSize '* | *'NewSize '*) return 0 ;;
+    *' Xm'[sn]* | *' Initial'[HR]* | *' MinHeapSize '* | *' NewSize '*) return 0 ;;
     esac
     heap_in_mib || return 0
     heap="$heap -Xms$((mib < 512 ? mib : 512))m"

@@ -163,6 +163,8 @@ class JavaFlagsIT {
         "-Xmx4g, -Xms512m",
         "-XX:MaxHeapSize=6G, -Xms512m",
         "-Xmx1073741824, -Xms512m",
+        "-Xmx2097152k, -Xms512m",
+        "-XX:MaxNewSize=100m, -Xms512m",
         "-Xmx6g -Xmx256m, -Xms256m",
         "-Xmx4g -XX:+UseZGC, -Xms512m",
         "-Xmx4g -Xms2g, ''",
@@ -180,6 +182,15 @@ class JavaFlagsIT {
                         " ",
                         flags(DAEMON).stream().filter(f -> f.startsWith("-Xms")).toList()))
                 .isEqualTo(initial);
+    }
+
+    /** The JVM reads _JAVA_OPTIONS after its command line. */
+    @Test
+    void initialHeapFitsTheLimitThatTheJvmWillUse() throws Exception {
+        checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
+        checkout.with("_JAVA_OPTIONS", "-Xmx256m");
+        checkout.with("RAFTD_JAVA_OPTS", "-Xmx2g");
+        assertThat(flags(DAEMON)).contains("-Xms256m");
     }
 
     @ParameterizedTest
