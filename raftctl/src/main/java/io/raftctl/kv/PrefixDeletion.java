@@ -106,11 +106,13 @@ record PrefixDeletion(
             if (deleted == 0) {
                 throw e;
             }
-            throw new Failure(
-                            ErrorCode.PARTLY_DONE,
-                            "the deletion stopped after " + deleted + " of "
-                                    + Phrases.count(Math.max(expected, deleted), "key"),
-                            e.endpoints())
+            String stopped = "the deletion stopped after " + deleted + " of "
+                    + Phrases.count(Math.max(expected, deleted), "key");
+            if (Thread.currentThread().isInterrupted()) {
+                throw new Failure(ErrorCode.PARTLY_DONE, stopped)
+                        .withNext("run this command again");
+            }
+            throw new Failure(ErrorCode.PARTLY_DONE, stopped, e.endpoints())
                     .withDetails(List.of("the next batch failed: " + e.getMessage()))
                     .withNext("remove the cause, and run this command again");
         }
