@@ -172,7 +172,6 @@ public final class NodeAssembly {
     public void start() {
         housekeeping.observe(node.status(), network.isCopy());
         recorder.started(node.status(), host.nanoTime(), host.wallTimeMs());
-        node.started();
         host.requestTurn();
         host.schedule(this::check, CHECK_MS);
     }

@@ -177,13 +177,6 @@ public final class Node {
         }
     }
 
-    /** Reports that the node has opened its port, so that it may begin an election. */
-    public void started() {
-        if (cluster != null) {
-            cluster.raft.campaignIfSoleVoter();
-        }
-    }
-
     /** Queues an input for the next turn. */
     public void offer(Input input) {
         inbox.add(input);

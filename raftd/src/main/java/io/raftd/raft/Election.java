@@ -32,7 +32,7 @@ final class Election {
     /** The factor by which the next election may exceed the usual timeout. */
     private int patience = 1;
 
-    /** Set if this replica has skipped its first election timeout. */
+    /** Set if this replica has created the cluster, and so skips its first election timeout. */
     private @Nullable Haste haste;
 
     /**
@@ -40,7 +40,7 @@ final class Election {
      *
      * @param until when it ends at the latest, in ns
      */
-    private record Haste(long term, long until, String reason) {}
+    private record Haste(long term, long until) {}
 
     Election(Raft raft) {
         this.raft = raft;
@@ -94,14 +94,14 @@ final class Election {
      * starting, and miss the request for their pre-votes. So for one election timeout, this replica
      * repeats it about once per heartbeat interval.
      */
-    void hasten(Follower f, String reason) {
-        haste = new Haste(raft.term(), raft.now() + raft.settings().electionTimeout(), reason);
+    void hasten(Follower f) {
+        haste = new Haste(raft.term(), raft.now() + raft.settings().electionTimeout());
         f.deadline = raft.now();
     }
 
     private String motive(LeaderContact hearing) {
         if (haste != null) {
-            return haste.reason;
+            return "the cluster is new";
         }
         return hearing.gone()
                 ? "the leader is gone"

@@ -125,24 +125,7 @@ public final class Raft {
     public void bootstrapped(boolean first) {
         forgetLeader();
         if (first && role instanceof Follower f) {
-            election.hasten(f, "the cluster is new");
-        }
-    }
-
-    /**
-     * Campaigns without waiting for the election timeout if this replica's own vote is a quorum and
-     * it has not voted yet, as at the first start after a restore. One that has voted does wait:
-     * its directory may be an old copy from before the cluster grew, whose leader then has time to
-     * call. It also waits with a read lease, to keep any promise that it may have made.
-     */
-    public void campaignIfSoleVoter() {
-        if (role instanceof Follower f
-                && f.leader() == null
-                && vote == null
-                && configuration().lease() == null
-                && Majority.reached(configuration(), self::equals)) {
-            forgetLeader();
-            election.hasten(f, "it is the only voter");
+            election.hasten(f);
         }
     }
 
