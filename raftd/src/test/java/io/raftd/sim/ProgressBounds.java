@@ -84,7 +84,7 @@ final class ProgressBounds {
             ofItsSize += alike ? (long) crowd.clients() * crowd.valueBytes() : 0;
         }
         int sizes = load.crowds().size() + 1;
-        check("a modest write", write.at, 2 * turn + 2 * sizes * ofItsSize);
+        check("a modest write", write.at, 2 * turn + 2L * sizes * ofItsSize);
     }
 
     /** Bound 2. */
@@ -110,7 +110,7 @@ final class ProgressBounds {
     /** Bound 4: returns how long after its ttl the lease of a dead holder may still exist. */
     long lateness() {
         int rounds = 1 + load.leasesAtOnce() / LEASES_PER_ROUND;
-        return GRACE + 2 * rounds * roundTrip();
+        return GRACE + 2L * rounds * roundTrip();
     }
 
     /** Beside what is ahead of it, a request waits for the later writes that share its fsync. */
