@@ -134,12 +134,16 @@ class NodeTest {
 
     /** Proposes a put, and adds its client to {@link #answers} when it succeeds. */
     private void propose(String client, int bytes, long visits) {
-        propose(client, bytes, visits, new RecordingReply<>() {
+        propose(client, bytes, visits, named(client));
+    }
+
+    private Reply<Result> named(String client) {
+        return new RecordingReply<>() {
             @Override
             public void done(Result result) {
                 answers.add(client);
             }
-        });
+        };
     }
 
     private void propose(String client, int bytes, long visits, Reply<Result> reply) {
@@ -313,6 +317,19 @@ class NodeTest {
         propose("bystander", 1, 10);
         finish();
         assertThat(answers).containsExactly("deleter", "bystander", "deleter");
+    }
+
+    /** Commands of such a cost leave the queue strictly by their age. */
+    @Test
+    void commandKeepsTheLeadThatItHadAtAFollower() {
+        propose("first", 1, 1_000_000);
+        propose("local", 1, 1_000_000);
+        SessionStamp stamp = new SessionStamp(new UUID(2, 2), 1, 1, 0);
+        byte[] command = CommandCodec.encode(new Proposal(stamp, new Command.Increment(KEY, 1)));
+        node.offer(
+                new Input.Propose(command, 1, 1_000_000, "forwarded", SECOND, named("forwarded")));
+        finish();
+        assertThat(answers).containsExactly("first", "forwarded", "local");
     }
 
     @Test
