@@ -310,7 +310,7 @@ final class LoadRun {
             } else if (alone && client.node == 0) {
                 bounds.checkShare(sent);
             }
-            bounds.checkOrder(sent);
+            bounds.checkOrder(sent, client.node != 0);
             stopWaiting();
         }
     }

@@ -46,7 +46,9 @@ final class ProgressBounds {
     ProgressBounds(SimLoad load, EventQueue events) {
         this.load = load;
         this.events = events;
-        turn = Math.max(LEAST_WINDOW, load.diskRate() * 2L / 5) + load.largestValue();
+        // Writes finish in bursts, which raise the leader's estimate of its rate by up to a half.
+        long window = Math.max(LEAST_WINDOW, load.diskRate() * 2L / 5) * 3 / 2;
+        turn = window + load.largestValue();
     }
 
     Moment now() {
@@ -87,9 +89,9 @@ final class ProgressBounds {
         check("a modest write", write.at, 2 * turn + 2L * sizes * ofItsSize);
     }
 
-    /** Bound 2. */
-    void checkOrder(Sent write) {
-        check("a write", write.at, 2 * write.backlog + OVERTAKING + turn);
+    /** Bound 2. A forwarded write passes two queues, and can be overtaken in each. */
+    void checkOrder(Sent write, boolean forwarded) {
+        check("a write", write.at, (forwarded ? 4 : 2) * write.backlog + OVERTAKING + turn);
     }
 
     /** Bound 2, for a write that was given up: it is dropped, unless it is in the log by then. */
