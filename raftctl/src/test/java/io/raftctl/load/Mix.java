@@ -90,6 +90,6 @@ record Mix(
     /** Returns the bytes that are in the log at once: a window, and the write that overfills it. */
     long turn() {
         int value = crowds.stream().mapToInt(Crowd::valueBytes).reduce(largest, Math::max);
-        return Math.max(512 << 10, megabytesPerSecond * MEGABYTE * 2L / 5) + value;
+        return Math.max(512 << 10, 2L * megabytesPerSecond * MEGABYTE / 5) + value;
     }
 }
