@@ -285,7 +285,7 @@ final class PendingRequests {
                 }
             } else {
                 for (Input.Propose request : commands) {
-                    queue.end(request, false);
+                    queue.end(request);
                     request.reply().refused(notLeader());
                 }
             }

@@ -32,13 +32,15 @@ final class ProposedCommands {
         final long index;
         final long term;
         final long timeMs;
+        final long proposedAt;
         final Input.Propose request;
         boolean answered;
 
-        Proposed(long index, long term, long timeMs, Input.Propose request) {
+        Proposed(long index, long term, long timeMs, long proposedAt, Input.Propose request) {
             this.index = index;
             this.term = term;
             this.timeMs = timeMs;
+            this.proposedAt = proposedAt;
             this.request = request;
         }
 
@@ -64,7 +66,7 @@ final class ProposedCommands {
 
     /** {@code timeMs} is the cluster time of the command's entry. */
     void add(long index, long term, long timeMs, Input.Propose request) {
-        proposed.add(new Proposed(index, term, timeMs, request));
+        proposed.add(new Proposed(index, term, timeMs, queue.now(), request));
         if (forecast != null) {
             unseen.add(proposed.getLast());
         }
@@ -90,7 +92,11 @@ final class ProposedCommands {
             forecast = null;
             unseen.clear();
         }
-        queue.end(first.request, result != null);
+        if (result == null) {
+            queue.end(first.request);
+        } else {
+            queue.applied(first.request, first.proposedAt);
+        }
         first.answer(result);
     }
 

@@ -154,13 +154,21 @@ final class WriteQueue {
         count(command, 1);
     }
 
-    /** Takes a command out of flight. Only one that was applied widens the window. */
-    void end(Input.Propose command, boolean applied) {
+    /** Takes a command out of flight that was not applied. */
+    void end(Input.Propose command) {
         count(command, -1);
-        if (applied) {
-            window.finished(command.cost(), now);
-            movedAt = command.isUrgent() ? movedAt : now;
-        }
+    }
+
+    /** Takes an applied command out of flight. {@code begunAt} is {@link #now} at its proposal. */
+    void applied(Input.Propose command, long begunAt) {
+        end(command);
+        window.finished(command.cost(), now - begunAt, now);
+        movedAt = command.isUrgent() ? movedAt : now;
+    }
+
+    /** Returns the time of the current turn. */
+    long now() {
+        return now;
     }
 
     private void count(Input.Propose command, int sign) {

@@ -46,9 +46,7 @@ final class ProgressBounds {
     ProgressBounds(SimLoad load, EventQueue events) {
         this.load = load;
         this.events = events;
-        // Writes finish in bursts, which raise the leader's estimate of its rate by up to a half.
-        long window = Math.max(LEAST_WINDOW, load.diskRate() * 2L / 5) * 3 / 2;
-        turn = window + load.largestValue();
+        turn = Math.max(LEAST_WINDOW, load.diskRate() * 2L / 5) + load.largestValue();
     }
 
     Moment now() {

@@ -34,6 +34,15 @@ public final class AdmissionWindow {
         finishedAt = now;
     }
 
+    /**
+     * Counts work that has taken {@code took}. If that exceeds the horizon, only a part of it
+     * counts. Otherwise a batch that finishes at once would keep the window at its own size,
+     * however long it took, and each overfilling would add to that.
+     */
+    public void finished(long cost, long took, long now) {
+        finished(took <= horizon ? cost : (long) (cost * ((double) horizon / took)), now);
+    }
+
     private double recent(long now) {
         return finished * Math.max(0, 1 - (double) (now - finishedAt) / horizon);
     }

@@ -26,6 +26,20 @@ class AdmissionWindowTest {
         assertThat(sizeAfterTwoSecondsAt(0)).isEqualTo(MIB / 2);
     }
 
+    /** The disk writes 1 MiB a second, and finishes all that was admitted in one batch. */
+    @Test
+    void batchesThatOverfillItDoNotMakeItGrow() {
+        for (int batch = 0; batch < 20; batch++) {
+            long pieces = window.size(now) / 400_000 + 1;
+            long took = pieces * 400_000 * 1000 * MILLISECOND / MIB;
+            now += took;
+            for (int piece = 0; piece < pieces; piece++) {
+                window.finished(400_000, took, now);
+            }
+        }
+        assertThat(window.size(now)).isEqualTo(MIB / 2);
+    }
+
     @Test
     void oneHugePieceOnlyDoublesIt() {
         window.finished(1000 * MIB, now);
