@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +98,11 @@ class LostFilesCrashTest {
     }
 
     private static Start start(CrashableFiles files, List<Entry> log) {
+        return start(files, log, log.size());
+    }
+
+    /** Starts on the files. They are complete if they have the log up to the given index. */
+    private static Start start(CrashableFiles files, List<Entry> log, int durable) {
         Opened opened;
         try {
             opened = TestDirectory.open(files);
@@ -112,7 +118,7 @@ class LostFilesCrashTest {
             assertThat(opened.storage().read(found.firstIndex(), Integer.MAX_VALUE))
                     .isEqualTo(log.subList((int) found.firstIndex() - 1, (int) found.lastIndex()));
         }
-        return found.lastIndex() == log.size() ? Start.COMPLETE : Start.SHORTER;
+        return found.lastIndex() >= durable ? Start.COMPLETE : Start.SHORTER;
     }
 
     @Case("S60/crash")
@@ -284,6 +290,52 @@ class LostFilesCrashTest {
         assertThat(directory.storage().checkFiles()).isEqualTo(FileCheck.INTACT);
         assertThat(TestDirectory.all(TestDirectory.open(directory.files.powerLost())))
                 .isEqualTo(Stream.concat(kept.stream(), Stream.of(next)).toList());
+    }
+
+    /** The same, but the lost segment only had a read error, so that a start could use it. */
+    @Case("S60/crash")
+    @ParameterizedTest
+    @CsvSource({"1, 20, true", "1, 20, false", "1, 3, false", "2, 20, false", "3, 20, false"})
+    void readErrorBeforeATruncationNeverCostsAStart(int lost, int inMemory, boolean hasPassed)
+            throws IOException {
+        TestDirectory directory = directory();
+        CrashableFiles files = directory.files;
+        List<Entry> kept = directory.log.subList(0, 35);
+        files.rot("log/" + files.list("log").get(lost), 9000, true);
+        assertThatThrownBy(() -> directory.log.forEach(e -> directory.storage().verify(e.index())))
+                .isInstanceOf(StorageFailure.class);
+        directory.storage().checkFiles();
+        if (hasPassed) {
+            readable(files);
+        }
+        crashAtEachWrite(
+                files, left -> start(readable(left), directory.log, kept.size()), Start.COMPLETE);
+
+        directory.storage().rewrite(TestRecords.tail(kept, inMemory), kept.size() + 1);
+
+        assertThat(directory.storage().checkFiles().isUsable()).isTrue();
+    }
+
+    /** If it became the newest, the garbled segment would pass for the victim of a torn write. */
+    @Case("S60/crash")
+    @Test
+    void damageBeforeATruncationNeverPassesForAShorterLog() throws IOException {
+        TestDirectory directory = directory();
+        CrashableFiles files = directory.files;
+        List<String> names = files.list("log");
+        int durable = (int) DirectoryLayout.firstIndexOfSegment(names.get(2)) - 2;
+        String garbled = "log/" + names.get(1);
+        files.rot(garbled, files.bytes(garbled).length - 4000, false);
+        assertThatThrownBy(() -> directory.storage().read(durable, 1))
+                .isInstanceOf(StorageFailure.class);
+        directory.storage().checkFiles();
+        crashAtEachWrite(files, left -> start(left, directory.log, durable), Start.DAMAGED);
+
+        directory
+                .storage()
+                .rewrite(TestRecords.tail(directory.log.subList(0, durable), 30), durable);
+
+        assertThat(start(files.powerLost(), directory.log, durable)).isEqualTo(Start.COMPLETE);
     }
 
     /** Returns a directory in which a new segment repeats the last eight entries of an old one. */

@@ -21,6 +21,10 @@ import java.util.List;
  * that begins where the lost one does takes its name. Otherwise the lost file stays, because a
  * start may be able to read the entries that only it has (see {@link CoveredGap}).
  *
+ * <p>A new leader may have replaced the end of the log in memory, while the disk still has the old
+ * entries. The repair then also deletes the segments that hold only those. It does that first if it
+ * can, since a shorter new segment would leave a gap before them.
+ *
  * @param segments the log's own list, which gets each new segment as soon as that has its name
  */
 record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, LogTail tail) {
@@ -28,6 +32,11 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
 
     /** Leaves the segments from the last gap on in the list. Returns false if the disk is full. */
     boolean run(long neededFrom) {
+        if (isEndLost()
+                && newest().firstIndex() > tail.nextIndex()
+                && canEndTheLog(lastDurable())) {
+            deleteTruncated();
+        }
         DataFiles.Stat newest = disk.stat(newest().file());
         if (newest != null && newest.size() >= newest().tail()) {
             // A start might accept these files, and must still do so once two of them overlap.
@@ -59,12 +68,8 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
                 disk.release(each.file());
             }
         }
-        // The segments after this one have no durable entry, and go if it or one of them is lost.
-        int lastDurable = (int) segments.stream()
-                        .filter(each -> each.firstIndex() <= tail.nextIndex())
-                        .count()
-                - 1;
-        boolean endIsLost = segments.stream().skip(lastDurable).anyMatch(Segment::isLost);
+        int lastDurable = lastDurable();
+        boolean endIsLost = isEndLost();
         for (int i = lastDurable; i >= 0; i--) {
             Segment lost = segments.get(i);
             if (lost.isLost() && (i == lastDurable || lost.nextIndex() > index)) {
@@ -74,13 +79,41 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
                 }
             }
         }
-        while (endIsLost && newest().firstIndex() > tail.nextIndex()) {
+        if (endIsLost) {
+            deleteTruncated();
+        }
+        dropThroughLastGap();
+        return true;
+    }
+
+    /** Returns the position of the segment in which the durable entries end. */
+    private int lastDurable() {
+        return (int) segments.stream()
+                        .filter(each -> each.firstIndex() <= tail.nextIndex())
+                        .count()
+                - 1;
+    }
+
+    private boolean isEndLost() {
+        return segments.stream().skip(lastDurable()).anyMatch(Segment::isLost);
+    }
+
+    /**
+     * Returns whether a segment's file may become the newest. A start would take a newest file that
+     * is missing, cut or garbled for a shorter log, but never one that it cannot read.
+     */
+    private boolean canEndTheLog(int position) {
+        Segment segment = segments.get(position);
+        return !segment.isLost() || segment.watch().hasReadError() || hasRecovered(segment);
+    }
+
+    /** Deletes the segments after the durable entries, newest first. */
+    private void deleteTruncated() {
+        while (newest().firstIndex() > tail.nextIndex()) {
             disk.delete(newest().file());
             disk.fsyncDirectory(DirectoryLayout.LOG);
             segments.remove(segments.size() - 1);
         }
-        dropThroughLastGap();
-        return true;
     }
 
     /** Returns whether a segment has entries from an index on that are not in memory. */

@@ -30,6 +30,7 @@ final class SegmentWatch {
     private @Nullable Supplier<?> trial;
     private @Nullable String loss;
     private boolean damaged;
+    private boolean readError;
     private int failures;
 
     private record Sample(long position, ByteBuffer bytes) {}
@@ -87,6 +88,7 @@ final class SegmentWatch {
         } catch (StorageFailure unreadable) {
             loss = unreadable.advice().problem();
             damaged = true;
+            readError = unreadable.kind() != StorageFailure.Kind.CORRUPT;
         }
         trial = null;
     }
@@ -115,6 +117,11 @@ final class SegmentWatch {
     /** Returns whether the file is lost although it is in place, with its whole length. */
     boolean isDamaged() {
         return damaged;
+    }
+
+    /** Returns whether the file is lost because a read failed, as opposed to giving wrong bytes. */
+    boolean hasReadError() {
+        return readError;
     }
 
     private boolean isThere(Sample sample) {
