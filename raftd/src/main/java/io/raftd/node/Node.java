@@ -485,7 +485,7 @@ public final class Node {
         return removed;
     }
 
-    /** Returns why the last attempt to take or receive a snapshot failed, or null. */
+    /** Returns why the last attempt to take, receive or delete a snapshot failed, or null. */
     public @Nullable String snapshotProblem() {
         return cluster == null ? null : cluster.snapshots.problem();
     }

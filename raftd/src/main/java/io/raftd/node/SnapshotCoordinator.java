@@ -52,14 +52,13 @@ final class SnapshotCoordinator {
     private final Worker worker;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
+    private final SnapshotRetention retention;
     private final SnapshotPins pins = new SnapshotPins();
     private final SnapshotDamage damage = new SnapshotDamage();
 
     private final SnapshotWaiters waiting = new SnapshotWaiters();
     private final EarlyReads early;
     private int reads;
-    private List<Snapshot> kept = List.of();
-    private @Nullable Long retainAgainAt;
     private @Nullable View next;
     private @Nullable View taking;
     private boolean verifying;
@@ -99,18 +98,19 @@ final class SnapshotCoordinator {
         this.machine = machine;
         this.policy = policy;
         worker = ports.worker(ports.background());
+        retention = new SnapshotRetention(ports.snapshots(), worker);
         early = new EarlyReads(ports, waiting);
         sender = new SnapshotSender(ports, raft, damage);
         receiver = new SnapshotReceiver(ports, raft, this::install, why -> problem = why);
     }
 
     /**
-     * Returns why the last attempt to take or receive a snapshot failed, or null if that attempt
+     * Returns why the last attempt to take, receive or delete a snapshot failed, or null if those
      * succeeded.
      */
     @Nullable
     String problem() {
-        return problem;
+        return problem == null ? retention.problem() : problem;
     }
 
     /** Returns why no snapshot could be taken a moment ago, or null. */
@@ -275,18 +275,7 @@ final class SnapshotCoordinator {
         } else if (ready.chunk() != null) {
             receiver.stage(ready.chunk(), machine.state(), () -> turnAt);
         }
-        List<Snapshot> needed = needed(now);
-        if (!needed.equals(kept) || retainAgainAt != null && now - retainAgainAt >= 0) {
-            kept = needed;
-            retainAgainAt = null;
-            worker.run(
-                    () -> {
-                        ports.snapshots().retain(needed);
-                        return needed;
-                    },
-                    done -> {},
-                    failure -> retainAgainAt = turnAt + RETRY_PAUSE);
-        }
+        retention.keepOnly(needed(now), now);
         captureIfDue();
         verifyIfWanted();
         if (next != null && next.point.index() <= raft.durableIndex() && next.state.isReady()) {

@@ -77,7 +77,7 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
-    public void retain(List<Snapshot> some) {}
+    public void retain(List<Snapshot> some) throws IOException {}
 
     @Override
     public @Nullable SnapshotWork work() {

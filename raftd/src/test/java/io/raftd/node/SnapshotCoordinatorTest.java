@@ -69,6 +69,7 @@ class SnapshotCoordinatorTest {
         final List<Snapshot> written = new ArrayList<>();
         List<Snapshot> retained = List.of();
         final List<Snapshot> verified = new ArrayList<>();
+        int deletions;
         boolean failing;
         boolean damaged;
 
@@ -132,7 +133,9 @@ class SnapshotCoordinatorTest {
         }
 
         @Override
-        public void retain(List<Snapshot> some) {
+        public void retain(List<Snapshot> some) throws IOException {
+            deletions++;
+            mayFail();
             retained = some;
         }
     }
@@ -244,6 +247,30 @@ class SnapshotCoordinatorTest {
         coordinator.take(new Input.TakeSnapshot(2, reply));
         turns();
         return reply;
+    }
+
+    @Case("S60/ends")
+    @Test
+    void failedDeletionOfOldSnapshotsIsReportedAndRepeatedEverMoreSlowly() {
+        RecordingReply reply = ask();
+        background();
+        snapshots.failing = true;
+        snapshots.deletions = 0;
+        for (int second = 0; second < 60; second++) {
+            turns();
+            background();
+            time += SECOND;
+        }
+        assertThat(coordinator.problem())
+                .isEqualTo("cannot delete old snapshots: Input/output error");
+        assertThat(snapshots.deletions).isEqualTo(8);
+
+        snapshots.failing = false;
+        time += 300 * SECOND;
+        turns();
+        background();
+        assertThat(snapshots.retained).containsExactly(reply.snapshot);
+        assertThat(coordinator.problem()).isNull();
     }
 
     @Test
