@@ -5,7 +5,8 @@ public enum Fitness {
     FIT("works"),
     DIVERGED("has diverged"),
     DISK_STALLED("has a stalled disk"),
-    DISK_FULL("has a full disk"),
+    /** The leader also sees a member like this if its repair of lost files is stuck. */
+    DISK_FULL("has a full or unusable disk"),
     SILENT("does not answer the leader"),
     REBUILDING("is rebuilding its log"),
     /** It answers the leader, but stores nothing of what it lacks. */

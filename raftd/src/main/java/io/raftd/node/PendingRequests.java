@@ -136,12 +136,16 @@ final class PendingRequests {
         return disk.isMakingRoom() ? MAKING_ROOM : null;
     }
 
+    /**
+     * Words the refusal of a write. A node whose repair is stuck reports no space too, and the
+     * leader cannot tell that from a full disk, so the text must fit both.
+     */
     private String noSpace(List<ReplicaId> full) {
         boolean othersSuffice = full.equals(List.of(raft.self()))
                 && raft.configuration().current().voters().size() > 2;
         return othersSuffice
                 ? "the disk of the leader is full or unusable; next: raftctl leader transfer"
-                : "no usable disk space left on " + names(full) + "; next: raftctl doctor";
+                : "full or unusable disk on " + names(full) + "; next: raftctl doctor";
     }
 
     private void accept(Input.Propose request) {

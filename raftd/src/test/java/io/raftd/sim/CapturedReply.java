@@ -41,6 +41,12 @@ public final class CapturedReply<T> implements Reply<T> {
         return value;
     }
 
+    /** Returns the text of the refusal, or null if the request was not refused. */
+    @Nullable
+    String message() {
+        return refusal == null ? null : refusal.message();
+    }
+
     /** Returns the reason for the refusal, or null if the request was not refused. */
     public Refusal.@Nullable Reason refusal() {
         return refusal == null ? null : refusal.reason();

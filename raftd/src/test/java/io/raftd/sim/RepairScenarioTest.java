@@ -166,6 +166,7 @@ class RepairScenarioTest {
             CapturedReply<?> read = cluster.get(node, "k0");
             cluster.run(SECOND);
             assertThat(write.refusal()).isEqualTo(Refusal.Reason.NO_SPACE);
+            assertThat(write.message()).startsWith("full or unusable disk on n1");
             assertThat(read.value()).isNotNull();
         } else {
             fill(cluster, 3);

@@ -114,7 +114,7 @@ final class Reasons {
             add(
                     Code.WRITES_REFUSED,
                     null,
-                    "writes are refused: no usable disk space left on " + Phrases.and(full));
+                    "writes are refused: full or unusable disk on " + Phrases.and(full));
         } else if (!voters.canCommit() && !canHandOver(voters)) {
             Margin margin = voters.margin();
             add(

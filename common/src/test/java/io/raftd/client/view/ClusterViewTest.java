@@ -183,7 +183,7 @@ class ClusterViewTest {
                 .contains(new Reason(
                         Code.WRITES_REFUSED,
                         null,
-                        "writes are refused: no usable disk space left on n2 and n3"));
+                        "writes are refused: full or unusable disk on n2 and n3"));
     }
 
     @Test
