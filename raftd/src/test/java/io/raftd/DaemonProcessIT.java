@@ -13,6 +13,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
@@ -45,7 +46,7 @@ class DaemonProcessIT {
 
     @BeforeEach
     void pickPort() throws IOException {
-        port = DaemonProcess.freePort();
+        port = FreePorts.one();
     }
 
     @AfterEach
@@ -303,7 +304,7 @@ class DaemonProcessIT {
     /** The other nodes stay down, so the commit index cannot come from a leader. */
     @Test
     void restartedNodeAppliesCommittedEntriesWithoutLeader() throws Exception {
-        int[] ports = {port, DaemonProcess.freePort(), DaemonProcess.freePort()};
+        int[] ports = {port, FreePorts.one(), FreePorts.one()};
         DaemonProcess[] nodes = members(ports);
         put("1", ports);
         long written = status("n3", ports[2]).getLastIndex();
@@ -326,7 +327,7 @@ class DaemonProcessIT {
 
     @Test
     void clusterSurvivesLossOfOneNodeOrDisk() throws Exception {
-        int[] ports = {port, DaemonProcess.freePort(), DaemonProcess.freePort()};
+        int[] ports = {port, FreePorts.one(), FreePorts.one()};
         DaemonProcess[] nodes = members(ports);
         put("1", ports);
         for (int i = 0; i < 3; i++) {
@@ -362,7 +363,7 @@ class DaemonProcessIT {
      */
     @Test
     void theSecondSignalStopsAtOnce() throws Exception {
-        int[] ports = {port, DaemonProcess.freePort()};
+        int[] ports = {port, FreePorts.one()};
         String bootstrap =
                 "--bootstrap=n1=127.0.0.1:%d,n2=127.0.0.1:%d".formatted(ports[0], ports[1]);
         String longTimeout = "--election-timeout=3s";

@@ -9,6 +9,7 @@ import io.raftd.client.Outcome;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -31,7 +32,7 @@ class DescriptorsIT {
 
     @Test
     void logOpensSegmentsDespiteIdleConnections() throws Exception {
-        int port = DaemonProcess.freePort();
+        int port = FreePorts.one();
         Path data = directory.resolve("n1");
         List<String> limited = List.of("sh", "-c", "ulimit -n " + LIMIT + "; exec \"$@\"", "sh");
         List<Socket> idle = new ArrayList<>();

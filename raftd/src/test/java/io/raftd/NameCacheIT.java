@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,7 @@ class NameCacheIT {
 
     @Test
     void cacheTimeIsSetBeforeFirstLookup() throws Exception {
-        String address = "localhost:" + DaemonProcess.freePort();
+        String address = "localhost:" + FreePorts.one();
         Ended probe = Subprocess.of(
                         Subprocess.java(Probe.class, "--add-exports=java.base/sun.net=ALL-UNNAMED"))
                 .with("--id=n1", "--listen=" + address, "--data=" + directory.resolve("data"))

@@ -7,7 +7,6 @@ import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.Flags;
 import io.raftd.config.SettingValues;
-import io.raftd.fixture.DaemonProcess;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
@@ -15,6 +14,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,7 +44,7 @@ class StartupCheckTest {
     @BeforeEach
     void setUp() throws IOException {
         data = directory.resolve("n1");
-        port = DaemonProcess.freePort();
+        port = FreePorts.one();
     }
 
     private ExitCode check(String id) {

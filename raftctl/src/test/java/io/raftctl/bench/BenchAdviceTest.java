@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Failure;
-import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class BenchAdviceTest {
     @Test
     void warnsOfTheMissingCompilerOnlyInTheShell() {
         Cli cli = new Cli()
-                .with("RAFTCTL_ENDPOINTS", "127.0.0.1:" + LoopbackPorts.free(1).get(0))
+                .with("RAFTCTL_ENDPOINTS", "127.0.0.1:" + FreePorts.one())
                 .with("RAFTCTL_TIMEOUT", "50ms");
 
         assertThat(cli.run("bench", "put").err()).doesNotContain("optimizing compiler");

@@ -3,7 +3,7 @@ package io.raftctl.docs;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.raftctl.house.Sources;
-import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ final class ExampleSandbox implements AutoCloseable {
      * The leading digits of ten free ports. These digits replace the "700" of the documented ports
      * 7000 to 7009.
      */
-    private final String portPrefix = String.valueOf(LoopbackPorts.free(19).get(9) / 10);
+    private final String portPrefix = String.valueOf(FreePorts.consecutive(19).get(9) / 10);
 
     private final List<String> wrapper;
 

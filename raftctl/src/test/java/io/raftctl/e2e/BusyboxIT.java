@@ -3,9 +3,9 @@ package io.raftctl.e2e;
 import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.process.ProcessTree;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ class BusyboxIT {
     }
 
     private void startPlayground(int nodes) {
-        List<Integer> ports = LoopbackPorts.free(nodes);
+        List<Integer> ports = FreePorts.consecutive(nodes);
         environment.put("RAFTCTL_ENDPOINTS", "127.0.0.1:" + ports.get(0));
         succeed("playground", "--detach", "--nodes=" + nodes, "--base-port=" + ports.get(0));
         succeed("wait", "healthy", "--timeout=50s");
@@ -87,7 +87,7 @@ class BusyboxIT {
 
     @Test
     void detachedNodeSurvivesTheSignalsOfItsCallersTerminal() throws Exception {
-        String address = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
+        String address = "127.0.0.1:" + FreePorts.one();
         // The script leads a process group, as a terminal's job does.
         Files.writeString(dir.resolve("job"), """
                 sh "$(command -v raftd)" --id n1 --listen %1$s --data n1 --bootstrap n1=%1$s \\

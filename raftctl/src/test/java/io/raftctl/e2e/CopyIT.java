@@ -3,10 +3,10 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ class CopyIT {
                 .isZero();
         original.get("n1").start();
         Path endpoints = staging.directory().resolve("endpoints.toml");
-        String metrics = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
+        String metrics = "127.0.0.1:" + FreePorts.one();
         copy.setExtraOptions(
                 List.of("--endpoints-file=" + endpoints, "--metrics-listen=" + metrics));
         copy.start();

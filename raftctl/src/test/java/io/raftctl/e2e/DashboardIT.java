@@ -4,8 +4,8 @@ import static io.raftctl.house.RequiredPrograms.needs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ class DashboardIT {
 
     private static final String NODE_PAGE = "Esc back";
 
-    private final String unusedAddress = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
+    private final String unusedAddress = "127.0.0.1:" + FreePorts.one();
 
     @TempDir
     private Path dir;

@@ -2,8 +2,8 @@ package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class LateStartIT {
     })
     void unitDoesNotTakeTheExitCodeAsFinal(String options, String problem, @TempDir Path dir)
             throws IOException {
-        String port = LoopbackPorts.free(1).get(0).toString();
+        String port = String.valueOf(FreePorts.one());
         Ended ended = Launchers.script(
                 dir,
                 Map.of("RAFTD_JAVA_OPTS", "-Xmx256m -Djdk.net.hosts.file=/dev/null"),

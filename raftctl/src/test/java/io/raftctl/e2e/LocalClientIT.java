@@ -3,10 +3,10 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.tls.OpenSslPki;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class LocalClientIT {
     private static final String READER = "[roles]\ntls = 'reader'\n";
     private static final String BACKUP = "[backup]\ndir = 'DIR/backups'\n";
 
-    private final int port = LoopbackPorts.free(1).get(0);
+    private final int port = FreePorts.one();
 
     @TempDir
     private Path dir;

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.monitoring.Scrape;
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -26,7 +26,7 @@ final class MonitoredCluster {
     static final ByteString LARGE_KEY = ByteString.copyFromUtf8("large");
 
     private final OperatedCluster daemons;
-    private final List<Integer> ports = LoopbackPorts.free(IDS.size());
+    private final List<Integer> ports = FreePorts.consecutive(IDS.size());
 
     MonitoredCluster(OperatedCluster daemons) {
         this.daemons = daemons;

@@ -4,9 +4,9 @@ import static io.raftd.fixture.DaemonProcess.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftctl.process.Host;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ abstract class ScriptedNode {
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:-CreateCoredumpOnCrash";
 
     final Map<String, String> environment = new HashMap<>();
-    final String address = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
+    final String address = "127.0.0.1:" + FreePorts.one();
 
     Path dir;
     Path log;

@@ -3,11 +3,11 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.cluster.TestHost;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class StartStopIT extends ScriptedNode {
     }
 
     private String elsewhere(String command) {
-        return command.replace(address, "127.0.0.1:" + LoopbackPorts.free(1).get(0));
+        return command.replace(address, "127.0.0.1:" + FreePorts.one());
     }
 
     @Test
@@ -93,7 +93,7 @@ class StartStopIT extends ScriptedNode {
         environment.put(
                 variable,
                 "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:"
-                        + LoopbackPorts.free(1).get(0));
+                        + FreePorts.one());
         Ended both = succeed(start + " & " + start + " && wait $!");
         assertThat(both.out()).containsOnlyOnce("raftd ready").contains("n1 already runs");
         assertThat(both.err()).doesNotContain("ERROR");

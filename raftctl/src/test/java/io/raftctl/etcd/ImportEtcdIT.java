@@ -9,7 +9,6 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.OperatedCluster;
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.wire.KeyValuePair;
@@ -21,6 +20,7 @@ import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.protocol.Endpoint;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
 import java.io.ByteArrayInputStream;
@@ -463,7 +463,7 @@ class ImportEtcdIT {
     @Test
     @Tag("etcd")
     void importsFromARealEtcdWithTlsAndAPassword() throws Exception {
-        List<Integer> ports = LoopbackPorts.free(2);
+        List<Integer> ports = FreePorts.consecutive(2);
         String url = "https://127.0.0.1:" + ports.get(0);
         TlsFiles files = startEtcd(url, "http://127.0.0.1:" + ports.get(1));
         String from = "--endpoints=%s --cacert=%s --cert=%s --key=%s"

@@ -8,9 +8,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.e2e.OperatedCluster;
-import io.raftctl.playground.LoopbackPorts;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class KubernetesIT {
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();
 
-    private final int port = LoopbackPorts.free(1).get(0);
+    private final int port = FreePorts.one();
     private final String token = UUID.randomUUID().toString();
     private final List<Informer> informers = new ArrayList<>();
 

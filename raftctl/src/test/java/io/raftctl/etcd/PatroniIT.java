@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.OperatedCluster;
-import io.raftctl.playground.LoopbackPorts;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Running;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class PatroniIT {
     final ClientPrograms programs = new ClientPrograms();
 
     private final ProtectedCluster root = new ProtectedCluster(daemons);
-    private final List<Integer> ports = LoopbackPorts.free(4);
+    private final List<Integer> ports = FreePorts.consecutive(4);
     private final Map<Integer, Running> patronis = new HashMap<>();
 
     @Test

@@ -2,8 +2,8 @@ package io.raftctl.load;
 
 import io.raftctl.sizes.SizedCluster;
 import io.raftd.cluster.RelayNetwork;
-import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class EtcdCluster implements AutoCloseable {
 
     /** The relay takes etcd's peers for clients. */
     private Trial.Node port(String name) throws IOException {
-        Endpoint direct = new Endpoint("127.0.0.1", DaemonProcess.freePort());
+        Endpoint direct = new Endpoint("127.0.0.1", FreePorts.one());
         network.add(name, direct.port());
         network.set(name, RelayNetwork.CLIENTS, SizedCluster.NARROW);
         network.set(RelayNetwork.CLIENTS, name, SizedCluster.NARROW);

@@ -6,8 +6,8 @@ import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.offline.SampleLog;
-import io.raftd.fixture.DaemonProcess;
 import io.raftd.storage.DataDirectory;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -175,7 +175,7 @@ class RepairAndRebuildTest {
     void rebuildRefusesWithoutAQuorumOfOthers() throws IOException {
         data = SampleLog.stoppedNode(dir.resolve("alone"));
         write(FIRST_RECORD + 200, (byte) 1, (byte) 2, (byte) 3);
-        Result result = run("rebuild", "--yes", "-e", "127.0.0.1:" + DaemonProcess.freePort());
+        Result result = run("rebuild", "--yes", "-e", "127.0.0.1:" + FreePorts.one());
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err()).contains("next: if the cluster has more voters");
         String ways = "raftctl recover survey --data-dir";

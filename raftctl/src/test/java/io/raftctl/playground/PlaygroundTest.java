@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,7 +41,7 @@ class PlaygroundTest {
         daemon = Files.writeString(dir.resolve("raftd"), "#!/bin/sh\nwhile :; do sleep 0.05; done");
         Files.setPosixFilePermissions(daemon, PosixFilePermissions.fromString("rwx------"));
         Path home = Files.createDirectory(dir.resolve("p"));
-        new PortLayout(LoopbackPorts.free(2)).write(home);
+        new PortLayout(FreePorts.consecutive(2)).write(home);
         playground = Playground.in(home);
         Files.createFile(playground.running());
         n1 = playground.node("n1");

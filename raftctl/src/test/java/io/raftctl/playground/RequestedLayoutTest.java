@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.process.Host;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -54,7 +55,7 @@ class RequestedLayoutTest {
 
     @Test
     void freePortHasNoOwner() {
-        assertThat(Host.LOCAL.listener(LoopbackPorts.free(1).get(0))).isNull();
+        assertThat(Host.LOCAL.listener(FreePorts.one())).isNull();
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.e2e.ProcessCluster;
-import io.raftd.fixture.DaemonProcess;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +20,8 @@ final class EmptyEtcd implements AutoCloseable {
 
     EmptyEtcd(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
-        address = "127.0.0.1:" + DaemonProcess.freePort();
-        peerUrl = "http://127.0.0.1:" + DaemonProcess.freePort();
+        address = "127.0.0.1:" + FreePorts.one();
+        peerUrl = "http://127.0.0.1:" + FreePorts.one();
     }
 
     String address() {

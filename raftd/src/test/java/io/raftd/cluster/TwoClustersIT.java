@@ -12,6 +12,7 @@ import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Scan;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,9 +38,9 @@ class TwoClustersIT {
 
     @BeforeEach
     void start() throws IOException {
-        here = new Endpoint("127.0.0.1", DaemonProcess.freePort());
+        here = new Endpoint("127.0.0.1", FreePorts.one());
         first = daemon("here", here);
-        there = new Endpoint("127.0.0.1", DaemonProcess.freePort());
+        there = new Endpoint("127.0.0.1", FreePorts.one());
         second = daemon("there", there);
         first.awaitReady();
         second.awaitReady();

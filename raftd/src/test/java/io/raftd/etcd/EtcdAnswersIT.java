@@ -8,6 +8,7 @@ import io.raftd.etcd.wire.StatusResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
+import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
@@ -124,7 +125,7 @@ class EtcdAnswersIT {
     }
 
     private static Endpoint freeAddress() throws IOException {
-        return new Endpoint("127.0.0.1", DaemonProcess.freePort());
+        return new Endpoint("127.0.0.1", FreePorts.one());
     }
 
     private EtcdTestClient raftd() throws Exception {

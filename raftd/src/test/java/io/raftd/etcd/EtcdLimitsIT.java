@@ -29,6 +29,7 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ class EtcdLimitsIT {
 
     @Test
     void apiCanBeTurnedOff() throws Exception {
-        Endpoint address = new Endpoint("127.0.0.1", DaemonProcess.freePort());
+        Endpoint address = new Endpoint("127.0.0.1", FreePorts.one());
         try (DaemonProcess node = start(address, false)) {
             node.awaitReady();
             assertThatThrownBy(() -> {
@@ -75,7 +76,7 @@ class EtcdLimitsIT {
 
     @Test
     void resultsAndWatchesAreComplete() throws Exception {
-        Endpoint address = new Endpoint("127.0.0.1", DaemonProcess.freePort());
+        Endpoint address = new Endpoint("127.0.0.1", FreePorts.one());
         try (DaemonProcess node = start(address, true).awaitReady();
                 EtcdTestClient client = EtcdTestClient.connect(address)) {
             probesKeepTheFeatureLevel(client, address);

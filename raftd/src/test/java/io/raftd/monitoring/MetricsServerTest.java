@@ -7,6 +7,7 @@ import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +31,7 @@ class MetricsServerTest {
     private final MetricsServer server;
 
     MetricsServerTest() throws IOException {
-        port = DaemonProcess.freePort();
+        port = FreePorts.one();
         server = new MetricsServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port), pages, Thread::new);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.cluster.TestHost;
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,7 @@ class SystemdNotifierIT {
     private final int port;
 
     SystemdNotifierIT() throws IOException {
-        port = DaemonProcess.freePort();
+        port = FreePorts.one();
     }
 
     private String socket() {
@@ -40,11 +41,10 @@ class SystemdNotifierIT {
     @Test
     void nodeWithoutQuorumIsReadyAndFeedsTheWatchdog() throws IOException {
         try (var systemd = new SystemdStandIn(socket());
-                var node = start(
-                        "WATCHDOG_USEC=1000000", ",n2=127.0.0.1:" + DaemonProcess.freePort())) {
+                var node = start("WATCHDOG_USEC=1000000", ",n2=127.0.0.1:" + FreePorts.one())) {
             assertThat(systemd.takeUntil("READY=1"))
                     .anyMatch(line -> line.matches("STATUS=forming: .*n2.*"));
-            assertThat(DaemonProcess.isFree(port)).as(node.err()).isFalse();
+            assertThat(FreePorts.isFree(port)).as(node.err()).isFalse();
             assertThat(systemd.takeUntil("WATCHDOG=1")).doesNotContain("READY=1");
         }
     }

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Scan;
+import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class StoredClusterIT {
             int port = Endpoint.parse(node.address()).port();
             await("port " + port + ", which " + id + " used before, is free")
                     .atMost(TIMEOUT)
-                    .until(() -> DaemonProcess.isFree(port));
+                    .until(() -> FreePorts.isFree(port));
             processes.add(new DaemonProcess(
                     directory,
                     id + "-",
