@@ -8,7 +8,7 @@ import io.raftd.config.Flags;
 import io.raftd.config.Flags.Verb;
 import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
-import io.raftd.files.Installation;
+import io.raftd.files.ProgramFiles;
 import io.raftd.host.Detachment;
 import io.raftd.host.FormerOptions;
 import io.raftd.host.InitCommands;
@@ -43,8 +43,8 @@ public final class Main {
         // reads them at its first DNS lookup.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        Installation.avoidSpawnHelper();
-        Installation.openFiles();
+        ProgramFiles.avoidSpawnHelper();
+        ProgramFiles.openFiles();
         if (Detachment.isAwaited()) {
             Detachment.begin();
         }

@@ -1,6 +1,6 @@
 package io.raftctl.cli;
 
-import io.raftd.files.Installation;
+import io.raftd.files.ProgramFiles;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -52,7 +52,7 @@ public record Console(
     /** Returns the streams and the environment of this process. */
     public static Console ofProcess() {
         // This must precede the first use of the environment.
-        Installation.avoidSpawnHelper();
+        ProgramFiles.avoidSpawnHelper();
         PrintStream err = new PrintStream(
                 new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         return new Console(

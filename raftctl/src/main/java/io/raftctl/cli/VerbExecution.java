@@ -3,7 +3,7 @@ package io.raftctl.cli;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
-import io.raftd.files.Installation;
+import io.raftd.files.ProgramFiles;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.RawBytes;
@@ -88,7 +88,7 @@ final class VerbExecution {
             }
         }
         if (verb.waitsLong()) {
-            Installation.openFiles();
+            ProgramFiles.openFiles();
         }
     }
 

@@ -187,9 +187,9 @@ public final class Flags {
         try {
             parsed = line.parseArgs(args);
         } catch (UnmatchedArgumentException e) {
-            List<String> translated = Habits.translate(List.of(args), e.getUnmatched());
+            List<String> translated = UnknownWords.translate(List.of(args), e.getUnmatched());
             if (translated == null) {
-                throw Habits.explain(List.of(args), e.getUnmatched());
+                throw UnknownWords.explain(List.of(args), e.getUnmatched());
             }
             return parse(translated.toArray(String[]::new));
         } catch (ParameterException e) {

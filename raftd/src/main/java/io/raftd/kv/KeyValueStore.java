@@ -3,7 +3,7 @@ package io.raftd.kv;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.capacity.work.Quota;
-import io.raftd.kv.apply.CommandRunner;
+import io.raftd.kv.apply.CommandTasks;
 import io.raftd.kv.apply.LeaseForecast;
 import io.raftd.kv.apply.Queries;
 import io.raftd.kv.apply.Restores;
@@ -58,7 +58,7 @@ public final class KeyValueStore implements StateMachine {
     private final KeySpace keys;
     private final Restores restores;
     private Sessions sessions;
-    private final CommandRunner runner;
+    private final CommandTasks runner;
     private final HistorySpace space;
     private final StoreHeap heap;
     private final List<StoreSnapshot> snapshots = new ArrayList<>(1);
@@ -95,7 +95,7 @@ public final class KeyValueStore implements StateMachine {
         this.keys = keys;
         this.restores = restores;
         this.sessions = sessions;
-        runner = new CommandRunner(keys, restores);
+        runner = new CommandTasks(keys, restores);
         keys.history().limitHeap(() -> heap.spare(usedBytes() + snapshotBytes()));
         keys.history().leaveSpare(heap.leastSpare());
         keys.pauseWhile(this::waitsForSnapshot);

@@ -5,7 +5,7 @@
  * <pre>
  *   KeyValueStore
  *     +- Sessions               each write at most once
- *     +- CommandRunner          KeyCommands, TransactionRun, LeaseCommands, Restores
+ *     +- CommandTasks          KeyCommands, TransactionRun, LeaseCommands, Restores
  *     +- KeySpace               revisions
  *          +- KeyTable          the keys, in a KeyTree of packed pages
  *          +- History           the recent changes, in files

@@ -100,7 +100,7 @@ final class JoiningState {
 
     void turn(long now, long wallMillis) {
         if (discovery != null && discovery.tick(now)) {
-            discovery.apply(
+            discovery.sendApplications(
                     cluster(), damage == null ? Condition.EMPTY : Condition.DAMAGED, List.of());
         }
         if (entering) {

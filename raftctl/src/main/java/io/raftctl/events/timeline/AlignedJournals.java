@@ -37,7 +37,7 @@ final class AlignedJournals {
     AlignedJournals(
             JournalCoverage coverage,
             NavigableMap<Long, TermEvents> terms,
-            @Nullable Election next) {
+            @Nullable WonElection next) {
         this.terms = terms;
         for (JournalSpan span : coverage.spans(next == null ? Long.MAX_VALUE : next.term())) {
             spans.put(span.node, span);
@@ -55,7 +55,7 @@ final class AlignedJournals {
         events.sort(Comparator.comparing(NodeEvent::node).thenComparingLong(NodeEvent::seq));
     }
 
-    private void align(Election next) {
+    private void align(WonElection next) {
         long votingMs = Objects.requireNonNullElse(next.electionMs(), 0L);
         aheadMs.put(next.leader(), 0L);
         for (NodeEvent vote : next.events().votes(next.leader())) {
@@ -74,7 +74,7 @@ final class AlignedJournals {
     }
 
     /** Returns whether a clock may be off. One that shows the election in time is not. */
-    private static boolean isDoubtful(JournalSpan span, Election next, boolean skewed) {
+    private static boolean isDoubtful(JournalSpan span, WonElection next, boolean skewed) {
         Map.Entry<Long, Long> earlier = span.followed().lowerEntry(next.term());
         Map.Entry<Long, Long> later = span.followed().ceilingEntry(next.term());
         if (later != null && later.getValue() <= next.timeMs() + SKEW_MS) {

@@ -2,9 +2,9 @@ package io.raftctl.events.timeline;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftctl.events.timeline.Election.Contact;
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.OutageFactor.Kind;
+import io.raftctl.events.timeline.WonElection.Contact;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import java.util.List;
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides why an election took place, and puts that into words. */
 final class ElectionCause {
-    private final Election election;
-    private final @Nullable Succession succession;
+    private final WonElection election;
+    private final @Nullable BetweenElections succession;
     private final JournalCoverage coverage;
     private final String former;
 
@@ -35,7 +35,8 @@ final class ElectionCause {
     }
 
     /** Prepares the decision. {@code succession} is null if the former leader is unknown. */
-    ElectionCause(Election election, @Nullable Succession succession, JournalCoverage coverage) {
+    ElectionCause(
+            WonElection election, @Nullable BetweenElections succession, JournalCoverage coverage) {
         this.election = election;
         this.succession = succession;
         this.coverage = coverage;
@@ -144,7 +145,7 @@ final class ElectionCause {
                 : " was stopped" + (preceded(EventType.STARTED) ? " and started again" : "");
     }
 
-    private Words quorumLost(Succession after) {
+    private Words quorumLost(BetweenElections after) {
         if (after.othersHadQuorum()) {
             boolean paused = after.loss.fate() == Kind.PAUSED;
             return Words.after(former + (paused ? " was paused" : " was cut off"), "");

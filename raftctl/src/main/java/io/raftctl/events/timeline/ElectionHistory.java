@@ -29,18 +29,18 @@ public record ElectionHistory(
             terms.computeIfAbsent(e.term(), TermEvents::new).add(e);
         }
         JournalCoverage coverage = new JournalCoverage(terms);
-        List<Election> elections = terms.values().stream()
-                .map(Election::of)
+        List<WonElection> elections = terms.values().stream()
+                .map(WonElection::of)
                 .filter(Objects::nonNull)
                 .toList();
         List<Leadership> leaderships = new ArrayList<>();
         List<LeaderChange> changes = new ArrayList<>();
         List<Outage> outages = new ArrayList<>();
         List<HealedSplit> splits = new ArrayList<>();
-        Succession before = null;
+        BetweenElections before = null;
         for (int i = 0; i < elections.size(); i++) {
-            Election next = i + 1 < elections.size() ? elections.get(i + 1) : null;
-            Succession after = new Succession(terms, coverage, elections.get(i), next);
+            WonElection next = i + 1 < elections.size() ? elections.get(i + 1) : null;
+            BetweenElections after = new BetweenElections(terms, coverage, elections.get(i), next);
             changes.add(change(elections.get(i), before, terms, coverage));
             Optional.ofNullable(after.quorumLoss()).ifPresent(changes::add);
             leaderships.add(after.loss.leadership());
@@ -65,11 +65,11 @@ public record ElectionHistory(
     }
 
     private static LeaderChange change(
-            Election election,
-            @Nullable Succession before,
+            WonElection election,
+            @Nullable BetweenElections before,
             NavigableMap<Long, TermEvents> terms,
             JournalCoverage coverage) {
-        Succession direct =
+        BetweenElections direct =
                 before == null || election.skipsLeaderSince(before.former) ? null : before;
         ElectionCause why = new ElectionCause(election, direct, coverage);
         Cause cause = why.cause();

@@ -23,7 +23,7 @@ final class ElectionSentence {
     private final String leader;
     private final StringBuilder text = new StringBuilder();
 
-    ElectionSentence(Election election, String cause) {
+    ElectionSentence(WonElection election, String cause) {
         term = election.events();
         leader = election.leader();
         text.append(leader).append(" won term ").append(term.number);

@@ -60,8 +60,10 @@ public record HealedSplit(
 
     /** Returns the healing, or null unless the former leader was cut off and has come back. */
     static @Nullable HealedSplit of(
-            Succession succession, @Nullable Election next, NavigableMap<Long, TermEvents> terms) {
-        Election former = succession.former;
+            BetweenElections succession,
+            @Nullable WonElection next,
+            NavigableMap<Long, TermEvents> terms) {
+        WonElection former = succession.former;
         NodeEvent resigned = former.events().ofLeader(EventType.STEPPED_DOWN);
         if (next == null
                 || next.isTransfer()

@@ -110,7 +110,7 @@ final class JournalCoverage {
     }
 
     /** Returns a leader's voters, or all known nodes if no journal has its configuration. */
-    Set<String> voters(Election election) {
+    Set<String> voters(WonElection election) {
         Set<String> voters = voters(election.term());
         if (voters.isEmpty()) {
             voters.addAll(nodes());

@@ -25,7 +25,7 @@ final class LeaderLoss {
     /** A leader that wakes up steps down and records its pause within this time. */
     static final long WAKING_MS = 2000;
 
-    final Election former;
+    final WonElection former;
     final Set<String> voters;
 
     /** When each voter last heard from the leader, unless it has heard from it again. */
@@ -38,7 +38,7 @@ final class LeaderLoss {
     private final Map<String, Long> measured = new HashMap<>();
 
     private final AlignedJournals journals;
-    private final @Nullable Election next;
+    private final @Nullable WonElection next;
     private final @Nullable Long dateMs;
     private final List<NodeEvent> reports = new ArrayList<>();
     private @Nullable NodeEvent quorumLost;
@@ -48,8 +48,8 @@ final class LeaderLoss {
     private @Nullable Long removedMs;
 
     LeaderLoss(
-            Election former,
-            @Nullable Election next,
+            WonElection former,
+            @Nullable WonElection next,
             Set<String> voters,
             AlignedJournals journals) {
         this.former = former;
@@ -82,7 +82,7 @@ final class LeaderLoss {
         return voters.contains(node) || node.equals(former.leader());
     }
 
-    private void readMeasurement(String node, Election election) {
+    private void readMeasurement(String node, WonElection election) {
         NodeEvent found = election.events().first(e -> e.node().equals(node) && findsLeader(e));
         // Behind a split, a leader and its followers may go on until after the election.
         boolean ledOn = end != null
@@ -153,7 +153,7 @@ final class LeaderLoss {
     }
 
     /** Returns the time without a leader. A short one is in the log, so all nodes show the same. */
-    private @Nullable Long leaderlessMs(Election election) {
+    private @Nullable Long leaderlessMs(WonElection election) {
         Long measuredMs = measuredMs(election);
         Long promptMs = election.waitedMs(this::isFresh);
         boolean isLong = measuredMs != null
@@ -167,7 +167,7 @@ final class LeaderLoss {
      * election, or if the leader is known to have gone on without them. The same holds if the
      * leader won again, and its journal does not tell for how long it had gone on.
      */
-    private @Nullable Long measuredMs(Election election) {
+    private @Nullable Long measuredMs(WonElection election) {
         if (Collections.disjoint(measured.keySet(), election.votes())) {
             return null;
         }
@@ -217,7 +217,7 @@ final class LeaderLoss {
     }
 
     /** Returns whether a voter's last message came from this leader, and had not waited. */
-    private boolean isFresh(Election.Contact contact) {
+    private boolean isFresh(WonElection.Contact contact) {
         return former.leader().equals(contact.leader()) && !woken.contains(contact.node());
     }
 

@@ -259,7 +259,7 @@ final class Obstacles {
     }
 
     /** Returns the faults that had ended for the voters who elected the next leader. */
-    List<OutageFactor> overcome(Election next) {
+    List<OutageFactor> overcome(WonElection next) {
         List<OutageFactor> ended = new ArrayList<>(over);
         for (OutageFactor factor : found) {
             List<String> reached = factor.peers().stream()

@@ -23,7 +23,7 @@ final class Stalls {
     }
 
     /** Reads the stalls. {@code replaced} tells whether another node led at an event's time. */
-    Stalls(Election election, Predicate<NodeEvent> replaced) {
+    Stalls(WonElection election, Predicate<NodeEvent> replaced) {
         read(election.events(), election.leader(), replaced);
         int first = 0;
         for (int i = 0; i < reports.size(); i++) {

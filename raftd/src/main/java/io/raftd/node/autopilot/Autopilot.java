@@ -137,7 +137,7 @@ public final class Autopilot {
     public void tick(Discovery discovery) {
         List<Member> connected = new ArrayList<>(transport.connections());
         connected.add(self);
-        apply(discovery, connected);
+        sendApplicationsIfNeeded(discovery, connected);
         applicants.tick(
                 connected, raft.configuration(), replica -> leads() && leadership.isFit(replica));
         follow();
@@ -155,7 +155,7 @@ public final class Autopilot {
         }
     }
 
-    private void apply(Discovery discovery, List<Member> connected) {
+    private void sendApplicationsIfNeeded(Discovery discovery, List<Member> connected) {
         Configuration c = raft.configuration();
         Application own = discovery.application(
                 cluster, raft.leader() == null ? Condition.LEADERLESS : Condition.LED);
@@ -175,7 +175,7 @@ public final class Autopilot {
         } else if (raft.leader() == null
                 || !isStored
                 || c.current().staging().contains(self.replica())) {
-            discovery.apply(
+            discovery.sendApplications(
                     cluster,
                     own.condition(),
                     Stream.concat(connected.stream(), c.members().stream())

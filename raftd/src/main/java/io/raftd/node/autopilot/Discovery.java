@@ -73,8 +73,8 @@ public final class Discovery {
         return tickAt;
     }
 
-    /** Applies at every address that this node knows, and at {@code more}. */
-    public void apply(@Nullable UUID cluster, Condition condition, List<String> more) {
+    /** Sends an application to every address that this node knows, and to {@code more}. */
+    public void sendApplications(@Nullable UUID cluster, Condition condition, List<String> more) {
         Set<String> addresses = new LinkedHashSet<>(learned.values());
         addresses.addAll(more);
         addresses.addAll(seeds);

@@ -27,7 +27,7 @@ import io.raftd.kv.mvcc.LeaseAccess;
  * Turns each command into the task that executes it. The task must run to its end before the next
  * command arrives.
  */
-public record CommandRunner(KeySpace keys, Restores restores)
+public record CommandTasks(KeySpace keys, Restores restores)
         implements Command.Handler<Task<CommandResult>> {
     public Task<CommandResult> start(Command command) {
         if (command.featureLevel() >= MvccCommand.LEVEL && !keys.keepsHistory()) {

@@ -10,10 +10,10 @@ import java.util.Collections;
  * Lets a long-running process outlive an upgrade of raftd or of Java, which deletes or replaces the
  * files that the process was started from. The JVM opens many of those files only on first use.
  */
-public final class Installation {
+public final class ProgramFiles {
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
 
-    private Installation() {}
+    private ProgramFiles() {}
 
     /**
      * Makes Java start programs without its lib/jspawnhelper, which refuses to work for another

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from the nodes' intervals what happened between one election and the next. */
-final class Succession {
-    final Election former;
+final class BetweenElections {
+    final WonElection former;
     final AlignedJournals journals;
     final LeaderLoss loss;
 
-    private final @Nullable Election next;
+    private final @Nullable WonElection next;
     private final NavigableMap<Long, TermEvents> terms;
     private final Obstacles obstacles;
 
@@ -32,11 +32,11 @@ final class Succession {
     private final @Nullable Outage vacancy;
 
     /** Reads the succession. {@code next} is null if no later leader is known. */
-    Succession(
+    BetweenElections(
             NavigableMap<Long, TermEvents> all,
             JournalCoverage coverage,
-            Election former,
-            @Nullable Election next) {
+            WonElection former,
+            @Nullable WonElection next) {
         this.former = former;
         this.next = next;
         terms = all.subMap(former.term(), true, next == null ? Long.MAX_VALUE : next.term(), true);
@@ -76,7 +76,7 @@ final class Succession {
     /**
      * Returns whether too many voters for a quorum had long heard no leader, as after a restart.
      */
-    private boolean endsALongSilence(Election election, JournalCoverage coverage) {
+    private boolean endsALongSilence(WonElection election, JournalCoverage coverage) {
         Set<String> leaderless = new HashSet<>();
         for (NodeEvent e : former.events().all(each -> loss.voters.contains(each.node()))) {
             if (e.is(EventType.LEADER_CHANGED) && e.leader() != null) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param votes the nodes known to have voted for the winner
  * @param electionMs the length of the campaign, or null if unknown
  */
-record Election(
+record WonElection(
         TermEvents events,
         String leader,
         long timeMs,
@@ -32,7 +32,7 @@ record Election(
     record Contact(String node, @Nullable String leader, long silentMs, NodeEvent source) {}
 
     /** Returns the term's election, or null if no leader of the term is known. */
-    static @Nullable Election of(TermEvents term) {
+    static @Nullable WonElection of(TermEvents term) {
         NodeEvent won = term.leadership();
         String leader = term.leader();
         if (won == null || leader == null) {
@@ -46,7 +46,7 @@ record Election(
                         .distinct()
                         .sorted()
                         .toList();
-        return new Election(term, leader, won.happenedMs(), votes, won.electionMs());
+        return new WonElection(term, leader, won.happenedMs(), votes, won.electionMs());
     }
 
     long term() {
@@ -59,7 +59,7 @@ record Election(
     }
 
     /** Returns whether the winner promptly replaced a leader that came after this earlier one. */
-    boolean skipsLeaderSince(Election earlier) {
+    boolean skipsLeaderSince(WonElection earlier) {
         return term() > earlier.term() + 1
                 && waitedMs() != null
                 && (isTransfer()

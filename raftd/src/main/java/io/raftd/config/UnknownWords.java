@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Handles the words that raftd does not know, but that people type out of habit. A word with one
  * harmless meaning is translated. For any other, the error names the right command.
  */
-final class Habits {
+final class UnknownWords {
     private static final Map<String, String> SPELLINGS = Map.of(
             "validate", "check",
             "configtest", "check",
@@ -34,7 +34,7 @@ final class Habits {
             "--help",
             "--version");
 
-    private Habits() {}
+    private UnknownWords() {}
 
     /** Returns the arguments with the first unknown word translated, or null. */
     static @Nullable List<String> translate(List<String> args, List<String> unknown) {
