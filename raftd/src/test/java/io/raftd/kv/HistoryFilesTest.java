@@ -157,7 +157,7 @@ class HistoryFilesTest extends HistoryModel {
     }
 
     @Test
-    void historyThatWasTrimmedPastTheSnapshotIsNoDamage() throws IOException {
+    void historyTrimmedAfterTheSnapshotDoesNotCountAsDamaged() throws IOException {
         start(true);
         write(100);
         byte[] snapshot = node.snapshot();
@@ -202,7 +202,7 @@ class HistoryFilesTest extends HistoryModel {
     }
 
     @Test
-    void filesOfAnotherStoreAreNotBelieved() throws IOException {
+    void filesOfAnotherStoreAreRejected() throws IOException {
         HistoryFilesTest other = new HistoryFilesTest(level);
         other.random.setSeed(2);
         for (HistoryFilesTest each : List.of(this, other)) {
@@ -312,7 +312,7 @@ class HistoryFilesTest extends HistoryModel {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void forgottenTombstonesEndOldReadsButNoWatch(boolean trimmed) throws IOException {
+    void forgottenTombstonesFailOldReadsButNotWatches(boolean trimmed) throws IOException {
         node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 8 << 10, Long.MAX_VALUE));
         start(trimmed);
         for (int round = 0; round < 2; round++) {

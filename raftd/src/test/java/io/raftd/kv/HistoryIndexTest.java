@@ -67,7 +67,8 @@ class HistoryIndexTest extends HistoryModel {
 
     @ParameterizedTest
     @CsvSource({"MISSING, false", "MISSING, true", "CUT, false", "CUT, true"})
-    void gapBehindAnIndexIsFoundByTheStart(Damage damage, boolean atTheEnd) throws IOException {
+    void startFindsAGapInTheFilesDespiteAnIndex(Damage damage, boolean atTheEnd)
+            throws IOException {
         byte[] snapshot = indexedSnapshot();
         int last = node.files().size() - 1;
         damage(node.disk, node.files().get(atTheEnd ? last : last / 2), damage);
@@ -81,7 +82,7 @@ class HistoryIndexTest extends HistoryModel {
 
     @ParameterizedTest
     @EnumSource(Damage.class)
-    void damageBehindAnIndexIsFoundByTheFirstReader(Damage damage) throws IOException {
+    void firstReaderFindsDamageThatAStartWithAnIndexMissed(Damage damage) throws IOException {
         byte[] snapshot = indexedSnapshot();
         damage(node.disk, node.files().get(node.files().size() / 2), damage);
 
@@ -111,7 +112,7 @@ class HistoryIndexTest extends HistoryModel {
     }
 
     @Test
-    void indexOfAnotherStoreIsNotBelieved() throws IOException {
+    void indexOfAnotherStoreIsRejected() throws IOException {
         HistoryIndexTest other = new HistoryIndexTest(level);
         other.random.setSeed(2);
         other.indexedSnapshot();

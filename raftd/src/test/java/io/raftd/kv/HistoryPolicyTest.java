@@ -84,7 +84,7 @@ class HistoryPolicyTest {
     }
 
     @Test
-    void slowWritesStayWhateverTheirAge() {
+    void smallHistoryIsKeptHoweverOldItIs() {
         write(30 * MINUTE, 10);
         assertThat(reachMs()).isEqualTo(30 * MINUTE);
         assertThat(totals().historyLimit()).isEqualTo(MIB);
@@ -111,7 +111,7 @@ class HistoryPolicyTest {
     }
 
     @Test
-    void historyYieldsToTheStateAndSaysThatItIsShort() {
+    void historyShrinksForALargeStateAndWarnsThatItIsShort() {
         write(2 * MINUTE, 50_000);
         assertThat(totals().historyBytes()).isBetween(4 * MIB, 5 * MIB);
         assertThat(isShort()).isTrue();
@@ -172,7 +172,7 @@ class HistoryPolicyTest {
     }
 
     @Test
-    void changesAboveTheLedgersLimitEndItAtLevelFour() {
+    void exceedingTheLedgersLimitCausesTheFirstTrimAtLevelFour() {
         upkeep();
         write(3000, 1_100_000);
         assertThat(totals().historyBytes()).isZero();

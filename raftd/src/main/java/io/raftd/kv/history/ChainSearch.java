@@ -12,33 +12,45 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the values that some keys had at a revision, by reading each key's first change after it.
- * The changes of a key form a chain, newest first. A busy key has a long chain, but then its first
- * change is usually close to the revision, so the search also walks forwards from there.
+ * Finds the values that some keys had at a past revision, by searching the history of changes. A
+ * key's first change after that revision has the answer, as its old value.
  *
- * <p>One thread at a time may use a search.
+ * <p>Each change records the position (the byte offset in the history) of the same key's previous
+ * change. So the changes of a key form a <i>chain</i>, which the search follows backwards from the
+ * newest. A busy key has a long chain, but then its first change is usually close to the revision,
+ * so the search also reads all changes forwards from there.
+ *
+ * <p>Only one thread at a time may use a search.
  */
 final class ChainSearch {
-    /** The heap size of a wanted key without its arrays. */
+    /** The bytes of heap that each {@link Wanted} takes, not counting its key and value. */
     static final int KEY_BYTES = 256;
 
-    /** Walking forwards is cheaper, so it takes this many steps for each step along a chain. */
+    /**
+     * How many changes the search reads forwards for each step back along a chain. Reading forwards
+     * is sequential, and therefore cheaper.
+     */
     private static final int FORWARD_STEPS = 4;
 
-    /** For a chain of up to this length, walking forwards does not pay. */
+    /**
+     * How many steps the search takes along a key's chain before it also starts to read forwards.
+     */
     private static final int SHORT_CHAIN = 4;
 
     private final long revision;
     private final long base;
     private final long start;
 
-    /** The size of the values that the search holds at a time, unless one is larger. */
+    /** The search stops loading old values once it holds more than this many bytes of them. */
     private final long maxValueBytes;
 
     private final List<Wanted> wanted = new ArrayList<>();
     private final Map<ByteBuffer, Wanted> byKey = new HashMap<>();
 
-    /** The newest comes first, so that each file is visited once. */
+    /**
+     * The keys whose chains are still being followed. The key with the highest position to visit
+     * comes first, so that the search moves backwards through the files only once.
+     */
     private final PriorityQueue<Wanted> chains =
             new PriorityQueue<>((a, b) -> Long.compare(b.next, a.next));
 
@@ -46,21 +58,24 @@ final class ChainSearch {
     private long keyBytes;
     private long valueBytes;
 
-    /** One key of a search. */
+    /** A key whose old value is wanted, and how far the search for it has got. */
     static final class Wanted {
         private final int number;
         private final byte[] key;
 
-        /** The next change of the chain to look at. */
+        /** The position of the next change to visit in the key's chain. */
         private long next;
 
-        /** The oldest change after the revision so far. */
+        /** The position of the key's oldest change after the revision that has been seen so far. */
         private long first = Cell.NOWHERE;
 
         private boolean found;
         private int steps;
 
-        /** Whether {@link #cell} is the answer. */
+        /**
+         * Whether {@link #cell} holds the key's value and metadata at the revision. If so, a null
+         * cell means that the key did not exist then.
+         */
         boolean loaded;
 
         @Nullable
@@ -74,8 +89,11 @@ final class ChainSearch {
     }
 
     /**
-     * Prepares a search for the cells at a revision. {@code start} is the position of the first
-     * change after the revision, or of an earlier one.
+     * Prepares a search for the values that keys had at {@code revision}.
+     *
+     * @param base the store's revision before the last restore, from which the revisions in cells
+     *     are counted
+     * @param start the position of the first change after {@code revision}, or of an earlier change
      */
     ChainSearch(long revision, long base, long start, long maxValueBytes) {
         this.maxValueBytes = maxValueBytes;
@@ -105,8 +123,9 @@ final class ChainSearch {
     }
 
     /**
-     * Continues the search until the quota runs out. Once all keys are found, it loads the old cell
-     * of {@code needed}, and those of the following keys while they fit.
+     * Continues the search until it is complete or the quota of work runs out. Once the first
+     * change of every key is found, it loads the old value of {@code needed}, and those of the keys
+     * that were added after it while they fit into {@link #maxValueBytes}.
      */
     void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, Quota quota)
             throws UnreadableChange {

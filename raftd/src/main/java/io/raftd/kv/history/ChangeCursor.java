@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the changes of the history in order. The cursor starts before its first change, and is
- * valid until the next write.
+ * Iterates over the changes to keys in the store's history, oldest first. Call {@link #advance} to
+ * reach the first change. The cursor is valid only until the next write to the store.
  */
 public final class ChangeCursor {
     private final ChangeLog log;
@@ -28,10 +28,13 @@ public final class ChangeCursor {
     private boolean interrupted;
 
     /**
-     * Starts after the first {@code skip} changes of revision {@code from}.
+     * Creates a cursor that starts after the first {@code skip} changes of revision {@code from},
+     * and ends with revision {@code through}.
      *
-     * @param base the store's revision before the last restore
-     * @param withPrevious the keys whose changes are to have the items that they have replaced
+     * @param base the store's revision before the last restore, from which stored revisions are
+     *     counted
+     * @param withPrevious the keys for which {@link #change} also returns the item from before the
+     *     change, or null for none
      */
     public ChangeCursor(
             History history,
@@ -77,8 +80,9 @@ public final class ChangeCursor {
     }
 
     /**
-     * Returns whether the next change is only in the files. The quota then waits for it, and the
-     * reader goes on with a new cursor in its next slice.
+     * Returns whether {@link #advance} stopped because the next change must first be read from
+     * disk. The quota has then been told to wait for that read. When the caller's job runs again,
+     * it continues with a new cursor.
      */
     public boolean isInterrupted() {
         return interrupted;
@@ -97,7 +101,7 @@ public final class ChangeCursor {
         return current().index();
     }
 
-    /** Returns the index of the entry that made the change, or 0 if that is unknown. */
+    /** Returns the index of the Raft log entry that made the change, or 0 if that is unknown. */
     public long logIndex() {
         return current().logIndex();
     }
@@ -109,7 +113,7 @@ public final class ChangeCursor {
                 : nextChunk == log.chunks().size() || log.chunks().get(nextChunk).firstIndex == 0;
     }
 
-    /** Returns the size of the change with both of its values. */
+    /** Returns the heap size of the current change, including its old and its new value. */
     public int bytes() {
         return current().heapBytes();
     }

@@ -9,8 +9,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the files hold a {@link RecordedChange}. Each change has its own format, and can be read from
- * either end:
+ * The encodings of a {@link RecordedChange} in the history's files. Each change names its own
+ * format, so formats can be mixed in one file. A change begins and ends with the same <i>frame</i>,
+ * which gives its format and length, so the files can be read in either direction. Sizes are in
+ * bytes:
  *
  * <pre>
  *   change = frame(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
@@ -19,23 +21,34 @@ import org.jspecify.annotations.Nullable;
  *   cell   = -1(4) | length(4) value create revision(8) mod revision(8) version(8) lease(8)
  * </pre>
  *
- * The old cell comes first. The distance leads back to the key's previous change, or is 0, so the
- * bytes are valid at any position.
+ * <p>A <i>cell</i> is the key's value and metadata, or -1 if the key does not exist. The cell from
+ * before the change comes first. The distance is the number of bytes back to the key's previous
+ * change, or 0 if that is unknown. Because it is relative, the same bytes are valid at any
+ * position, and can be copied to another node.
  */
 enum ChangeFormat {
-    /** The only format below feature level {@value History#BORROWING_LEVEL}. */
+    /**
+     * Each number has the fixed size that is shown above. This is the only format below feature
+     * level {@value History#BORROWING_LEVEL}.
+     */
     FIXED(0),
 
     /**
-     * Each number but the frames and the checksum is an unsigned LEB128, and the length in a cell
-     * is one more.
+     * Numbers have a variable length (unsigned LEB128), except for the frames and the checksum. The
+     * length of a cell's value is stored plus one, so that an absent cell is 0 instead of -1.
      */
     COMPACT(1),
 
-    /** Like {@link #COMPACT}, without the bytes of the old value. The previous change has them. */
+    /**
+     * Like {@link #COMPACT}, but without the bytes of the old value. A reader <i>borrows</i> them
+     * from the key's previous change, where they are the new value.
+     */
     BORROWING(2);
 
-    /** The most by which a change that borrows may lie after the previous one. */
+    /**
+     * How many bytes before a change in the format {@link #BORROWING} the key's previous change may
+     * lie at most.
+     */
     static final long MAX_BORROWING_DISTANCE = DiskPlan.MAX_LENDER_BYTES;
 
     static final int MAX_BYTES = 256 + 2 * CommandCodec.MAX_ITEM_BYTES;
@@ -54,7 +67,9 @@ enum ChangeFormat {
         this.code = code;
     }
 
-    /** Returns the length of a change with this frame, or -1 if none can have it. */
+    /**
+     * Returns the length in bytes that a frame gives for its change, or -1 if the frame is invalid.
+     */
     static int length(int frame) {
         int length = frame & (1 << LENGTH_BITS) - 1;
         return frame >>> LENGTH_BITS < BY_CODE.length && length >= MIN_BYTES && length <= MAX_BYTES
@@ -128,9 +143,11 @@ enum ChangeFormat {
     }
 
     /**
-     * Decodes the next change, or returns null if its checksum is wrong.
+     * Decodes the change at the buffer's current offset. Returns null if its checksum is wrong, or
+     * if it does not begin with {@code frame}.
      *
-     * @param frame one of its frames, which must have a {@link #length(int)}
+     * @param position where the change starts in the history
+     * @param frame the change's first or last four bytes, which {@link #length(int)} must accept
      */
     static @Nullable RecordedChange decode(long position, ByteBuffer in, int frame) {
         int start = in.position();
@@ -176,7 +193,10 @@ enum ChangeFormat {
         return (int) get(in, Integer.BYTES) - bias();
     }
 
-    /** Decodes a cell. It has no hash, which only the keys and the {@link Ledger} need. */
+    /**
+     * Decodes a cell, or returns null for an absent one. The cell's hash is set to 0: the files do
+     * not store it, because no reader of the history needs it.
+     */
     private @Nullable Cell cell(ByteBuffer in, int valueBytes) {
         return valueBytes == ABSENT
                 ? null
@@ -190,7 +210,10 @@ enum ChangeFormat {
                         Cell.NOWHERE);
     }
 
-    /** Returns the size of a number that has {@code width} bytes in the format {@link #FIXED}. */
+    /**
+     * Returns how many bytes a number takes in this format. {@code width} is its size in the format
+     * {@link #FIXED}.
+     */
     private int size(long number, int width) {
         return this == FIXED ? width : (Long.SIZE + 6 - Long.numberOfLeadingZeros(number | 1)) / 7;
     }

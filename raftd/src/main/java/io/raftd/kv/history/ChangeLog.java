@@ -14,8 +14,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that this node has, oldest first. The newest ones, and all that are not written yet,
- * are in the heap. Nothing in it ever changes, so readers need no copy.
+ * The changes to keys that this node has, oldest first. A change is addressed by its
+ * <i>position</i>, which is its byte offset in the history's files. Consecutive changes are grouped
+ * into {@link Chunk}s, which are written, read and dropped together.
+ *
+ * <p>The newest chunks, and all that are not written yet, also have their changes in the heap. A
+ * change is never modified once it is added, so readers need no copy.
+ *
+ * <p>To save space, a change may <i>borrow</i> its old value: the files then have that value only
+ * in the key's previous change, the <i>lender</i>. So an old chunk may have to stay although nobody
+ * asks for its revisions, and losing it also loses the later changes that borrow from it.
  */
 final class ChangeLog {
     final HistorySpace space;
@@ -24,15 +32,21 @@ final class ChangeLog {
     private final ChunkCache cache;
     private final List<Chunk> chunks;
 
-    /** The last chunks, whose changes are in the heap. */
+    /** The newest chunks, which still have their changes in the heap. */
     private final ArrayDeque<Chunk> recent = new ArrayDeque<>();
 
     private long recentBytes;
 
-    /** The part of {@link #recentBytes} that is in old trees of the keys. */
+    /**
+     * The part of {@link #recentBytes} that consists of pages of earlier versions of the key tree.
+     * Chunks that are stored as {@link Deletions} keep those pages alive for their old values.
+     */
     private long sharedBytes;
 
-    /** The keys before the large revision that is being written, or null. */
+    /**
+     * The tree of all keys as it was before the large revision that is being applied, or null if
+     * none is.
+     */
     private @Nullable KeyTree beforeRevision;
 
     private @Nullable Chunk open;
@@ -40,8 +54,8 @@ final class ChangeLog {
     private long missingThrough = -1;
 
     /**
-     * The position before which bytes are dropped or damaged. Between it and the first chunk, the
-     * files may have only the changes that later ones borrow from.
+     * The bytes before this position have been dropped or are damaged, so no change may borrow from
+     * them. If the position is before the first chunk, the files may have only lenders in between.
      */
     private long intactFrom;
 
@@ -49,7 +63,10 @@ final class ChangeLog {
         this(space, new LenderCheck.Result(List.of(), 0, -1), 0);
     }
 
-    /** Continues the given chunks, which are in the files. */
+    /**
+     * Creates a log that continues chunks which were found in the files, and which end at
+     * {@code end}.
+     */
     ChangeLog(HistorySpace space, LenderCheck.Result written, long end) {
         this.space = space;
         this.end = end;
@@ -73,12 +90,18 @@ final class ChangeLog {
         return end;
     }
 
-    /** Returns the last revision of which a change was dropped or cannot be read, or -1. */
+    /**
+     * Returns the newest revision that is incomplete on this node, because one of its changes was
+     * dropped or cannot be read. Returns -1 if there is none.
+     */
     long missingThrough() {
         return missingThrough;
     }
 
-    /** Returns the heap that this log takes beyond its buffers. */
+    /**
+     * Returns the heap that the descriptions of all chunks take, plus the amount by which the
+     * newest changes exceed the buffer that is planned for them.
+     */
     long heapBytes() {
         return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
     }
@@ -91,8 +114,10 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the index of the first chunk that the disk has room for. Chunks before the allowance
-     * stay as lenders, but only within the capacity.
+     * Returns the index of the oldest chunk that can stay on the disk. Two limits apply, both
+     * counted back from the end of the history. The changes within the <i>allowance</i> are kept
+     * for readers. Older chunks stay too if those changes borrow from them, but only as far back as
+     * the <i>capacity</i>, which is the disk space for the changes and their lenders together.
      */
     int firstThatFits() {
         int allowed = chunkAt(end - writer.allowance());
@@ -101,8 +126,8 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the index of the oldest chunk that those from {@code first} on borrow from, or
-     * {@code first} if there is none.
+     * Returns the index of the oldest chunk from which any chunk at index {@code first} or later
+     * borrows an old value. Returns {@code first} if none of them borrows from an earlier chunk.
      */
     int firstNeededBy(int first) {
         long needed = end;
@@ -133,7 +158,10 @@ final class ChangeLog {
         return change.position() == open.start;
     }
 
-    /** Ends the current chunk, so that all changes so far are written to the files. */
+    /**
+     * Closes the chunk that is being filled and queues it for writing, so that all changes so far
+     * will reach the files.
+     */
     void seal() {
         Chunk complete = open;
         open = null;
@@ -150,7 +178,11 @@ final class ChangeLog {
         }
     }
 
-    /** Makes a chunk that has to wait for the disk smaller, if it consists of deletions. */
+    /**
+     * Reduces the heap of a chunk that has to wait for the disk, if all of its changes are
+     * deletions. Their old values are then not copied, but stay in {@code before}, the tree that
+     * had the keys.
+     */
     private void pack(Chunk chunk, KeyTree before) {
         Deletions packed = Deletions.of(requireNonNull(chunk.changes), before);
         if (packed != null && packed.ownBytes() + packed.sharedBytes() < 2L * chunk.heapBytes) {
@@ -168,7 +200,10 @@ final class ChangeLog {
         return sharedBytes;
     }
 
-    /** Removes written chunks from the heap, oldest first, until the rest fit the buffer. */
+    /**
+     * Frees the heap copies of chunks that are in the files, oldest first, until the remaining
+     * copies fit into the buffer for new changes.
+     */
     private void evict() {
         while (!recent.isEmpty()
                 && recent.element().end <= writer.written()
@@ -183,7 +218,9 @@ final class ChangeLog {
         }
     }
 
-    /** Returns the changes of each chunk that is in the heap, for another thread. */
+    /**
+     * Returns the changes of each chunk that is in the heap, as lists that another thread may read.
+     */
     List<List<RecordedChange>> inHeap() {
         List<List<RecordedChange>> changes = new ArrayList<>();
         recent.forEach(chunk -> changes.add(requireNonNull(chunk.changes)));
@@ -193,34 +230,46 @@ final class ChangeLog {
         return changes;
     }
 
-    /** Returns the changes of a chunk. See {@link ChunkCache#get}. */
+    /**
+     * Returns the changes of the chunk at an index, or null if they must first be read from the
+     * files. {@link ChunkCache#get} then starts that read.
+     */
     @Nullable
     List<RecordedChange> changes(int chunk, @Nullable KeyRange withOldValues, Quota quota) {
         List<RecordedChange> changes = chunks.get(chunk).changes;
         return changes == null ? cache.get(chunks, chunk, withOldValues, quota) : changes;
     }
 
-    /** Returns the index of the chunk that has a position, or else of the next one. */
+    /**
+     * Returns the index of the chunk that contains a position. If none does, it returns the index
+     * of the first later chunk, or the number of chunks.
+     */
     int chunkAt(long position) {
         return Search.first(chunks, chunk -> chunk.end > position);
     }
 
-    /** Returns the index of the chunk in which a revision starts, or else of the next one. */
+    /**
+     * Returns the index of the first chunk that has a change of this revision or a later one, or
+     * the number of chunks if none has.
+     */
     int chunkOf(long revision) {
         return Search.first(chunks, chunk -> chunk.lastRevision >= revision);
     }
 
-    /** Returns whether all changes from a position on are in the heap. */
+    /** Returns whether all changes at and after a position are in the heap. */
     boolean isRecent(long position) {
         return !recent.isEmpty() && recent.element().start <= position;
     }
 
-    /** Returns a change that {@link #isRecent}. */
+    /** Returns the change at a position for which {@link #isRecent} is true. */
     RecordedChange recentAt(long position) throws UnreadableChange {
         return ChangeReader.find(requireNonNull(chunks.get(chunkAt(position)).changes), position);
     }
 
-    /** Returns where a revision starts, or where its chunk does if that is not in the heap. */
+    /**
+     * Returns the position of a revision's first change. If that change is only in the files, it
+     * returns the start of its chunk instead, which may be a little earlier.
+     */
     long positionOf(long revision) {
         int i = chunkOf(revision);
         return i == chunks.size()
@@ -245,7 +294,10 @@ final class ChangeLog {
                 .orElse(chunk.firstRevision >= revision ? chunk.firstTimeMs : chunk.lastTimeMs);
     }
 
-    /** Returns the first revision after a time, or a slightly older one. Long.MAX_VALUE is none. */
+    /**
+     * Returns the first revision that was made after a time, or Long.MAX_VALUE if there is none. If
+     * that revision is only in the files, the result may be a slightly older one.
+     */
     long revisionAfter(long timeMs) {
         int i = Search.first(chunks, chunk -> chunk.lastTimeMs > timeMs);
         return i == chunks.size()
@@ -261,7 +313,8 @@ final class ChangeLog {
     }
 
     /**
-     * Drops the first chunks, but not the one being filled. Returns how many deletions they had.
+     * Drops the oldest {@code count} chunks, but never the chunk that is still being filled.
+     * Returns how many deletions of keys the dropped chunks had.
      */
     long drop(int count) {
         int dropped = Math.min(count, chunks.size() - (open == null ? 0 : 1));
@@ -283,7 +336,10 @@ final class ChangeLog {
         return deletions;
     }
 
-    /** Deletes the bytes before the first chunk, which loses the changes that borrow from them. */
+    /**
+     * Deletes all bytes before the first chunk from the files. Any changes that borrow their old
+     * values from those bytes count as missing from then on.
+     */
     private void dropLenders() {
         loseBefore(start());
         writer.deleteBefore(start());
@@ -291,8 +347,9 @@ final class ChangeLog {
     }
 
     /**
-     * Marks the revisions that need bytes before a position as missing. Chunks in the heap have
-     * their old values, so {@link #evict} marks those later.
+     * Records that the bytes before a position are gone, and raises {@link #missingThrough} to the
+     * last revision that needs any of them. A chunk in the heap still has its own copy of the old
+     * values, so it counts as missing only when {@link #evict} removes that copy.
      */
     private void loseBefore(long position) {
         intactFrom = Math.max(intactFrom, position);
@@ -302,7 +359,10 @@ final class ChangeLog {
         }
     }
 
-    /** Handles a failed read: marks the revisions that need the change as missing, and warns. */
+    /**
+     * Handles a failed read from the files. The unreadable change, all earlier ones and those that
+     * borrow from them count as missing from now on. Warns if that shortens the history.
+     */
     private void failed(IOException failure) {
         long position = failure instanceof UnreadableChange change ? change.position : start();
         long before = missingThrough;
@@ -320,7 +380,10 @@ final class ChangeLog {
         }
     }
 
-    /** Lets go of all changes, and runs {@code then} when the files are no longer written. */
+    /**
+     * Releases all changes in the heap, and runs {@code then} once no write to the files is in
+     * progress.
+     */
     void close(Runnable then) {
         chunks.clear();
         recent.clear();

@@ -7,12 +7,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Reads and checks changes, on a thread that may block. */
+/**
+ * Reads changes from the history's files, and verifies their checksums. A change is addressed by
+ * its position, which is its byte offset in the history. Reads may block, so do not use this class
+ * on the event loop.
+ */
 final class ChangeReader implements ChangeSource {
-    /** How much to read at once for changes that follow each other. */
+    /** How many bytes to read at once if the caller wants changes that follow each other. */
     static final int SEQUENTIAL = 128 << 10;
 
-    /** The same for changes that lie far apart. */
+    /** How many bytes to read at once if the caller wants changes that lie far apart. */
     static final int SCATTERED = 1 << 10;
 
     private final HistoryFiles.Input input;
@@ -22,8 +26,11 @@ final class ChangeReader implements ChangeSource {
     private long windowStart;
 
     /**
-     * Creates a reader of the files. {@code inHeap} are the newest chunks, which the files may not
-     * have yet.
+     * Creates a reader of the files.
+     *
+     * @param inHeap the newest changes, in consecutive lists. {@link #at} takes them from there,
+     *     because the files may not have them yet.
+     * @param windowBytes how many bytes to read at once
      */
     ChangeReader(HistoryFiles.Input input, List<List<RecordedChange>> inHeap, int windowBytes) {
         this.input = input;
@@ -48,7 +55,7 @@ final class ChangeReader implements ChangeSource {
         return changes.get(i);
     }
 
-    /** Returns the written change that ends at a position. */
+    /** Returns the change that ends at a position. It reads only the files, never the heap. */
     RecordedChange before(long end) throws UnreadableChange {
         int frame = frame(end - Integer.BYTES, true);
         return decode(end - ChangeFormat.length(frame), frame, true);
@@ -72,7 +79,9 @@ final class ChangeReader implements ChangeSource {
             throws UnreadableChange {
         ByteBuffer bytes = bytes(position, ChangeFormat.length(frame), backwards);
         if (bytes.getInt(bytes.position()) == 0) {
-            // A history that came with a snapshot may begin within a change.
+            // The change's end is there, but its start is zeros. That is no damage: a history
+            // received from the leader is cut off at an arbitrary byte, which may be inside a
+            // change.
             throw UnreadableChange.absent(position);
         }
         RecordedChange change = ChangeFormat.decode(position, bytes, frame);

@@ -8,8 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of consecutive changes, which are written, read and dropped together. Its positions,
- * revisions and times stay in the heap even when the changes are only in the files.
+ * A run of consecutive changes to keys, which are written, read and dropped together. The chunk's
+ * first and last position (byte offset in the history), revision and time stay in the heap even
+ * when the changes are only in the files.
+ *
+ * <p>A change may <i>borrow</i> its old value, which the files then have only in the key's previous
+ * change. So reading a chunk may need bytes from before its start.
  */
 final class Chunk {
     /** The heap size of a chunk without its changes. */
@@ -24,31 +28,43 @@ final class Chunk {
     long lastTimeMs;
     int deletions;
 
-    /** The heap size of the changes. */
+    /** The heap that the chunk's changes take when they are loaded with all of their values. */
     int heapBytes;
 
-    /** How far before {@link #start} the changes borrow old values. */
+    /**
+     * How many bytes before {@link #start} the oldest change lies from which this chunk borrows an
+     * old value. It is 0 if the chunk borrows from no earlier chunk.
+     */
     private int reach;
 
     /** The changes, or null if only the files have them. */
     @Nullable
     List<RecordedChange> changes;
 
-    /** Returns the heap that the changes take now. */
+    /**
+     * Returns the heap that the changes take in their present form. It differs from
+     * {@link #heapBytes} if they are stored compactly as {@link Deletions}.
+     */
     long heldBytes() {
         return changes instanceof Deletions packed
                 ? packed.ownBytes() + packed.sharedBytes()
                 : heapBytes;
     }
 
-    /** Describes changes that are in the files. */
+    /**
+     * Returns a chunk that describes the given changes without keeping them in the heap. They must
+     * be in the files already.
+     */
     static Chunk of(List<RecordedChange> written) {
         Chunk chunk = new Chunk();
         written.forEach(chunk::cover);
         return chunk;
     }
 
-    /** Extends the chunk's bounds to include a change just before or after it. */
+    /**
+     * Updates the chunk's positions, revisions, times and sizes to include one more change, which
+     * lies just before or just after it.
+     */
     void cover(RecordedChange change) {
         long needs = Math.min(needs(), change.needs());
         if (change.position() < start) {
@@ -67,17 +83,26 @@ final class Chunk {
         reach = (int) (start - needs);
     }
 
-    /** Returns the first position that a reader of these changes needs. */
+    /**
+     * Returns the lowest position that a reader of this chunk needs: that of the oldest change from
+     * which it borrows, or else its own start.
+     */
     long needs() {
         return start - reach;
     }
 
-    /** Returns whether the chunk is unreadable once the bytes before a position are gone. */
+    /**
+     * Returns whether the chunk becomes unreadable if the bytes before a position are deleted. That
+     * is so if it needs any of them and has no copy of its changes in the heap.
+     */
     boolean isLostBefore(long position) {
         return changes == null && needs() < position;
     }
 
-    /** Returns the index of the last chunk that {@link #isLostBefore} a position, or -1. */
+    /**
+     * Returns the index of the last chunk that becomes unreadable if the bytes before a position
+     * are deleted, or -1 if none does.
+     */
     static int lastLostBefore(List<Chunk> chunks, long position) {
         int last = Search.first(
                 chunks, chunk -> chunk.start - position >= ChangeFormat.MAX_BORROWING_DISTANCE);
@@ -87,7 +112,11 @@ final class Chunk {
         return last;
     }
 
-    /** Returns whether to end this chunk here. Small revisions are not divided. */
+    /**
+     * Returns whether the chunk is large enough that the next change should begin a new one. In the
+     * middle of a revision it may grow to twice {@code chunkBytes}, so that a small revision stays
+     * in one chunk.
+     */
     boolean isFull(long chunkBytes, boolean betweenRevisions) {
         return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
     }
@@ -122,7 +151,10 @@ final class Chunk {
         return chunk;
     }
 
-    /** Reads the changes, and checks that they are the ones described. */
+    /**
+     * Reads the chunk's changes. Fails unless they begin with the expected revision, and follow
+     * each other without a gap.
+     */
     List<RecordedChange> read(ChangeSource source) throws UnreadableChange {
         List<RecordedChange> read = new ArrayList<>();
         RecordedChange last = null;

@@ -11,8 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads chunks from the files, and caches the most recently used. Each borrowed old value costs
- * another read, so it is fetched only if a reader asks for it.
+ * Reads chunks (runs of consecutive changes) from the history's files on another thread, and caches
+ * the most recently used ones.
+ *
+ * <p>A stored change may lack its old value, which the files then have only in the key's previous
+ * change. Fetching such a value costs another read, so the cache does that only for the keys whose
+ * old values a reader asks for.
  */
 final class ChunkCache {
     private final ReadQueue reads;
@@ -22,8 +26,9 @@ final class ChunkCache {
     private long bytes;
 
     /**
-     * A read in progress, which readers share. It fetches the chunk itself if {@code keys} is null,
-     * and otherwise the old values of those keys.
+     * Identifies a read in progress, so that readers who need the same data can wait for one read.
+     * If {@code keys} is null, the read fetches a chunk that is not cached. Otherwise it fetches
+     * the old values of those keys for a chunk that is.
      */
     private record Load(Chunk chunk, @Nullable KeyRange keys) {}
 
@@ -33,7 +38,9 @@ final class ChunkCache {
     }
 
     /**
-     * Returns the changes of one of the chunks, or null if they have to be read or cannot be.
+     * Returns the changes of chunk {@code i} if they are cached. Otherwise it starts to read them,
+     * tells the quota to wait for that read, and returns null. It also returns null if the read has
+     * failed.
      *
      * @param keys the keys whose changes need their old values, or null for none
      */
@@ -65,8 +72,10 @@ final class ChunkCache {
     }
 
     /**
-     * Returns the loads for a chunk and for those to read ahead. Only a lone reader reads ahead,
-     * because several would push each other's chunks out of the cache.
+     * Returns the reads for chunk {@code first} and for the following chunks that are worth reading
+     * ahead. The cache reads ahead only if it has the preceding chunk, which suggests a sequential
+     * reader, and if no other read is in progress. Several readers that all read ahead would push
+     * each other's chunks out of the cache.
      */
     private List<Load> withReadAhead(List<Chunk> chunks, int first) {
         boolean ahead = loading.isEmpty() && first > 0 && cached.containsKey(chunks.get(first - 1));
@@ -113,7 +122,10 @@ final class ChunkCache {
                 });
     }
 
-    /** Adds a chunk. If the cache has it already, the old values of other readers stay. */
+    /**
+     * Caches a chunk's changes, and evicts the least recently used chunks if the cache is full. If
+     * the chunk is cached already, the old values that were fetched for other readers are kept.
+     */
     private void keep(Chunk chunk, List<RecordedChange> changes) {
         List<RecordedChange> earlier = cached.remove(chunk);
         for (int i = 0; earlier != null && i < earlier.size(); i++) {

@@ -13,8 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes complete chunks to the files and deletes old ones, one job at a time. After a failure, the
- * chunks wait for the next {@link #check}.
+ * Writes complete chunks (runs of consecutive changes) to the history's files, and deletes the
+ * bytes that are no longer needed. It does both in <i>jobs</i> on a worker thread, one job at a
+ * time. After a job has failed, the chunks wait in the heap until the next call of {@link #check}.
+ *
+ * <p>A <i>position</i> is a byte offset in the history.
  */
 final class ChunkWriter {
     private final HistorySpace space;
@@ -25,15 +28,22 @@ final class ChunkWriter {
     private long unwrittenBytes;
 
     /**
-     * How many unwritten bytes beyond the usual limit are tolerated. A deletion adds its changes,
-     * because it has freed as much heap as they take. Each written byte takes half a byte away. So
-     * later entries get half of the disk's pace, until the other half has worked the deletion off.
+     * How many unwritten bytes are tolerated beyond the usual limit before the store must pause its
+     * writes. This keeps a large deletion from stalling the store.
+     *
+     * <p>Deleting keys adds the heap size of the resulting changes to the credit, because the
+     * deletion has freed as much heap as they take. Each written byte takes half a byte of credit
+     * away. So for every 2 MiB that the disk writes, the backlog shrinks by 1 MiB and later entries
+     * may add 1 MiB.
      */
     private long credit;
 
     private long written;
 
-    /** The position before which the files are to be deleted. */
+    /**
+     * The bytes before this position are no longer needed. The next job deletes them from the
+     * files.
+     */
     private long obsolete;
 
     private long deleted;
@@ -42,12 +52,15 @@ final class ChunkWriter {
     private boolean failing;
     private @Nullable Runnable closed;
 
-    /** Only the running job uses this. */
+    /** The buffer in which chunks are encoded. Only the job on the worker thread uses it. */
     private @Nullable ByteBuffer buffer;
 
     private record Outcome(Share share, @Nullable IOException failure) {}
 
-    /** Continues files that end at a position. {@code progress} runs after each job. */
+    /**
+     * Creates a writer that appends to the files at position {@code end}. It runs {@code progress}
+     * after each job.
+     */
     ChunkWriter(HistorySpace space, long end, Runnable progress) {
         this.space = space;
 
@@ -59,7 +72,10 @@ final class ChunkWriter {
         worker = thread;
     }
 
-    /** Returns the position up to which changes are written or dropped. */
+    /**
+     * Returns the position before which no change is waiting to be written: each one is in the
+     * files, or has been dropped.
+     */
     long written() {
         return written;
     }
@@ -72,27 +88,41 @@ final class ChunkWriter {
         return failing;
     }
 
-    /** Returns the history's share of the disk. */
+    /** Returns how many bytes of the disk the changes that are kept for readers may take. */
     long allowance() {
         return share.allowance();
     }
 
-    /** Returns how much of the disk the history may take with its lenders. */
+    /**
+     * Returns how many bytes of the disk the history may take in all. Beyond the
+     * {@link #allowance}, this covers older changes that stay only because later ones refer to them
+     * for their old values.
+     */
     long capacity() {
         return share.capacity();
     }
 
-    /** Returns whether more changes wait for the disk than their buffer holds. */
+    /**
+     * Returns whether the unwritten changes fill more than half of the heap buffer for new changes.
+     * It returns false while writes are failing, because waiting for the disk would not help then.
+     */
     boolean isBehind() {
         return unwrittenBytes > space.bufferBytes() / 2 && !failing;
     }
 
-    /** Returns whether it is that far behind only because of deletions. */
+    /**
+     * Returns whether the unwritten changes, less the {@link #credit} for deletions, fit into half
+     * of the buffer. If the writer {@link #isBehind} and this is true, then deletions are the only
+     * reason.
+     */
     boolean isWithinCredit() {
         return unwrittenBytes - credit <= space.bufferBytes() / 2;
     }
 
-    /** {@code deletedBytes} is the part of the chunk's heap size that is for deletions. */
+    /**
+     * Queues a chunk to be written. {@code deletedBytes} is the heap size of those of its changes
+     * that delete keys, which is added to the {@link #credit}.
+     */
     void write(Chunk chunk, long deletedBytes) {
         credit += deletedBytes;
         unwritten.add(chunk);
@@ -121,7 +151,10 @@ final class ChunkWriter {
         }
     }
 
-    /** Starts the pending work, even after a failure, and measures the disk. */
+    /**
+     * Starts a job unless one is running, even if the last one has failed. The job does the pending
+     * deletions and writes, and measures again how much disk space the history may use.
+     */
     void check() {
         if (busy || closed != null) {
             return;
@@ -145,7 +178,11 @@ final class ChunkWriter {
                 this::finish);
     }
 
-    /** A job is short, because entries may wait for its end. */
+    /**
+     * Returns the chunks for the next job: the oldest unwritten ones, up to about half of the
+     * buffer. A job is kept that short because the store may have paused applying log entries until
+     * it ends.
+     */
     private List<Chunk> nextBatch() {
         List<Chunk> batch = new ArrayList<>();
         long bytes = 0;

@@ -11,21 +11,29 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a chunk that only deletes keys, in a fraction of their usual heap. The old values
- * stay in the pages of the tree from before the deletion. The store has replaced those pages with
- * copies, so they never change again, and any thread may read them.
+ * A compact list of changes that all delete keys, for use while a large deletion waits to be
+ * written to the history's files. It takes a fraction of the heap of ordinary
+ * {@link RecordedChange} objects, which it creates only on demand.
+ *
+ * <p>The list does not copy the deleted values. It points to them in the pages of the copy-on-write
+ * key tree from before the deletion. The store has replaced those pages with copies, so they never
+ * change again, and any thread may read them.
  */
 final class Deletions extends AbstractList<RecordedChange> implements RandomAccess {
-    /** The heap size of a deletion without its key and its old cell. */
+    /**
+     * The bytes of heap that each deletion takes in this list, not counting its key and old value.
+     */
     private static final int BYTES = 40;
 
     private final RecordedChange first;
     private final byte[] keys;
 
-    /** Where each key ends in {@link #keys}, and where each change ends after the first's start. */
+    /** For each change, the offset in {@link #keys} at which its key ends. */
     private final int[] keyEnds;
 
+    /** For each change, where it ends in the files, in bytes from the start of the first change. */
     private final int[] ends;
+
     private final ChangeFormat[] formats;
     private final PackedCell[] cells;
 
@@ -46,7 +54,10 @@ final class Deletions extends AbstractList<RecordedChange> implements RandomAcce
         keys = allKeys.toByteArray();
     }
 
-    /** Returns the same changes, or null unless all delete keys of that tree, in one revision. */
+    /**
+     * Returns the given changes in the compact form. Returns null unless they all belong to one
+     * revision, and each deletes a key that the tree {@code before} has in the same version.
+     */
     static @Nullable Deletions of(List<RecordedChange> changes, KeyTree before) {
         RecordedChange first = changes.get(0);
         PackedCell[] cells = new PackedCell[changes.size()];
@@ -66,7 +77,7 @@ final class Deletions extends AbstractList<RecordedChange> implements RandomAcce
         return new Deletions(changes, cells);
     }
 
-    /** Returns the heap that these changes take beside the old tree. */
+    /** Returns the heap that this list takes, not counting the pages of the old tree. */
     long ownBytes() {
         return (long) BYTES * cells.length + keys.length;
     }

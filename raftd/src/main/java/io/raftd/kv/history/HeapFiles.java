@@ -9,7 +9,10 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Holds a history in the heap, for programs that replay a log and must not write to its disk. */
+/**
+ * Keeps the bytes of a history of changes in the heap instead of in files. It serves programs that
+ * replay a node's log and must not write to that node's disk.
+ */
 final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     private static final long ALLOWANCE = 64 << 20;
 
@@ -18,8 +21,8 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     private final boolean keeping;
 
     /**
-     * Creates empty files. Unless {@code keeping} is set, all bytes are missing as soon as they are
-     * written.
+     * Creates an empty store of bytes. If {@code keeping} is false, it discards whatever is written
+     * to it, which suits a history that nobody reads.
      */
     HeapFiles(boolean keeping) {
         this.keeping = keeping;
@@ -45,11 +48,14 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
                 .clear();
     }
 
-    /** Does nothing, because the heap does not outlive its store. */
+    /**
+     * Does nothing. Marking makes the bytes durable for a restart, which bytes in the heap cannot
+     * survive.
+     */
     @Override
     public void mark(long index, long end) {}
 
-    /** Does nothing, like {@link #mark}. */
+    /** Does nothing. An index only speeds up a restart, which bytes in the heap cannot survive. */
     @Override
     public void writeIndex(long snapshot, Content index) {}
 

@@ -13,12 +13,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the changes to the keys, and decides when to drop them. All replicas agree on the
- * {@link #oldest} revision, because the outcome of a command can depend on it. From the first
- * {@link #trim} on, only commands move it; until then the {@link Ledger} does too.
+ * {@link #oldest} revision of the history, because the outcome of a command can depend on it.
  *
- * <p>A node may have more or fewer changes than that ({@link #oldestReadable}). It keeps more for
- * its own clients: the newest revision, and what they ask for with {@link #retainFrom} and
- * {@link #hold}. It has fewer if its files are damaged or exceed their share of the disk.
+ * <p>A history begins with a {@link Ledger}, a replicated list of the sizes of its revisions. While
+ * it has one, each replica drops the oldest revisions when they exceed a size limit, and snapshots
+ * contain the changes. The leader's first {@link #trim} command ends the ledger. From then on, only
+ * commands move the oldest revision, and the changes stay in each node's own files.
+ *
+ * <p>A node may have more or fewer changes than the cluster has agreed on
+ * ({@link #oldestReadable}). It keeps more for its own clients: the newest revision, and what they
+ * ask for with {@link #retainFrom} and {@link #hold}. It has fewer if its files are damaged or
+ * exceed their share of the disk.
+ *
+ * <p>A <i>position</i> is a byte offset in this node's files, and a <i>chunk</i> is a run of
+ * changes that are written and dropped together. A <i>tombstone</i> points from a deleted key to
+ * its last change. A <i>view</i> is a reader of the store at one fixed revision. The <i>spare
+ * heap</i> is the part of the store's memory that its current data leaves unused.
  *
  * <p>The revisions are ordered as follows:
  *
@@ -33,16 +43,22 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class History {
-    /** The feature level from which the files may hold a value only once. */
+    /**
+     * The feature level from which a change may <i>borrow</i> its old value: the files then do not
+     * repeat the value, but refer to the key's previous change for it.
+     */
     public static final int BORROWING_LEVEL = 5;
 
-    /** The hash seed: "trimmed" in ASCII. */
+    /** The seed of the hash in {@link #hash}. It is the word "trimmed" in ASCII. */
     private static final long TRIMMED_TAG = 0x7472696d6d6564L;
 
     final ChangeLog log;
     private final Tombstones tombstones;
 
-    /** The revisions from which open views need the changes, and how many views do. */
+    /**
+     * For each revision passed to {@link #hold}, how many open views need the changes from that
+     * revision on.
+     */
     private final TreeMap<Long, Integer> held = new TreeMap<>();
 
     private LongSupplier spareBytes = () -> Long.MAX_VALUE;
@@ -52,50 +68,81 @@ public final class History {
     private boolean closed;
     private boolean mayBorrow;
 
-    /** The first position that a new change may borrow from. {@link #clear} raises it. */
+    /**
+     * A new change may refer to an earlier one for its old value only if that lies at or after this
+     * position. {@link #clear} raises it, so that nothing depends on the changes that it has
+     * dropped.
+     */
     private long borrowsFrom;
 
-    /** The oldest needed revision when {@link #dropUnneeded} last searched the chunks. */
+    /**
+     * The oldest revision that readers needed when {@link #dropUnneeded} last searched the chunks.
+     * The search is skipped while that revision stays the same.
+     */
     private long droppedFor = -1;
 
     private long oldest;
 
-    /** The first revision from {@link #oldest} on that has changes, or will have. */
+    /**
+     * The first revision at or after {@link #oldest} that has changes. In an empty history, it is
+     * the store's next revision.
+     */
     private long firstChanged;
 
     private long oldestReadable;
     private long retainedFrom = Long.MAX_VALUE;
 
-    /** The revision from which a snapshot is copying the changes, or Long.MAX_VALUE. */
+    /**
+     * While a snapshot is copying the changes, the first revision that it needs. Otherwise it is
+     * Long.MAX_VALUE.
+     */
     private long copiedFrom = Long.MAX_VALUE;
 
-    /** The revision of the last change, and its index there. */
+    /** The revision of the last recorded change. */
     private long newest;
 
+    /** How many changes of revision {@link #newest} came before the last recorded one. */
     private int index;
+
     private long added;
     private int views;
 
-    /** The last revision that was loaded from a snapshot, which does not record times. */
+    /**
+     * The last revision whose changes were copied from a snapshot. A snapshot does not record when
+     * changes were made, so their times cannot be trusted.
+     */
     private long untimedThrough;
 
+    /**
+     * The time of the newest change that a trim, a size limit or a lack of space has dropped, as
+     * opposed to a client's compaction.
+     */
     private long squeezedMs = Long.MIN_VALUE;
 
-    /** The {@link #limit} at the time of {@link #squeezedMs}. */
+    /** What {@link #limit} returned when {@link #squeezedMs} was last updated. */
     private long squeezedLimit;
 
-    /** A chunk that this node dropped for lack of room, and that other nodes may still keep. */
+    /**
+     * A chunk that this node dropped for lack of disk space or heap, and that other nodes may still
+     * have.
+     */
     private @Nullable Chunk evicted;
 
-    /** The revision of the last {@link #compact}. Snapshots do not record it. */
+    /**
+     * The revision that was passed to the last {@link #compact}, or 0. Snapshots do not record it,
+     * so a restart forgets it.
+     */
     private long compacted;
 
     private long oldestResumable;
 
-    /** A revision that is known to have no changes, or -1. Snapshots do not record it. */
+    /**
+     * The revision that was last passed to {@link #noteEmpty}, or -1. Snapshots do not record it,
+     * so a restart forgets it.
+     */
     private long emptyRevision = -1;
 
-    /** Creates the history of a store that does not keep one yet. */
+    /** Creates a history that is empty and inactive until {@link #start} is called. */
     public History(HistorySpace space) {
         this(new ChangeLog(space), new Tombstones());
     }
@@ -105,28 +152,43 @@ public final class History {
         this.tombstones = tombstones;
     }
 
-    /** Moves the work on the files off the calling thread. */
+    /**
+     * Sets the worker threads that write and read the files. Until then, the calling thread does
+     * that work.
+     */
     public void runOn(Worker writes, Worker reads) {
         log.writer.runOn(writes);
         log.reads.runOn(reads);
     }
 
-    /** Sets how much heap the tombstones and the unwritten changes may take. */
+    /**
+     * Sets the source of the spare heap's size in bytes, which limits the tombstones and the
+     * changes that wait to be written.
+     */
     public void limitHeap(LongSupplier spare) {
         spareBytes = spare;
     }
 
-    /** Sets how much of the spare heap the unwritten changes must leave. */
+    /**
+     * Sets how many bytes of the spare heap must stay free for other uses while the changes of a
+     * large deletion wait to be written. See {@link #isCongested}.
+     */
     public void leaveSpare(long bytes) {
         leastSpare = bytes;
     }
 
-    /** Selects the format of new changes by the feature level at the last applied entry. */
+    /**
+     * Sets the cluster's feature level as of the last applied entry. From {@link #BORROWING_LEVEL}
+     * on, a history without a ledger writes new changes in the smaller formats.
+     */
     public void allow(int featureLevel) {
         mayBorrow = featureLevel >= BORROWING_LEVEL;
     }
 
-    /** Starts an empty history with a ledger. The store is at {@code revision}. */
+    /**
+     * Starts an empty history for a store that is at {@code revision}. It has a ledger with a limit
+     * of {@code limit} bytes.
+     */
     public void start(long limit, long newOldest, long revision) {
         started = true;
         ledger = new Ledger(limit);
@@ -134,7 +196,8 @@ public final class History {
     }
 
     /**
-     * Continues a history that was found in the files, and so has no ledger.
+     * Continues a history that was recovered from the files while a snapshot was loaded. Such a
+     * history has been trimmed before, so it has no ledger.
      *
      * @param from the revision from which the files have every change
      */
@@ -147,7 +210,10 @@ public final class History {
         borrowsFrom = log.positionOf(firstChanged);
     }
 
-    /** Drops all changes, except for the views that hold them. The store is at {@code revision}. */
+    /**
+     * Empties the history, as after a restore, and lets it begin again at {@code newOldest}. The
+     * store is at {@code revision}. Open views can still read the changes that they {@link #hold}.
+     */
     public void clear(long newOldest, long revision) {
         ledger = ledger == null ? null : new Ledger(ledger.limit());
         oldest = newOldest;
@@ -166,7 +232,10 @@ public final class History {
         return spareBytes.getAsLong();
     }
 
-    /** Returns whether some changes from a revision on must be read from the files. */
+    /**
+     * Returns whether any change at or after a revision is no longer in the heap, so that a reader
+     * would need the files.
+     */
     public boolean isCold(long revision) {
         return bytesFrom(revision) > 0 && !log.isRecent(log.positionOf(revision));
     }
@@ -188,7 +257,10 @@ public final class History {
         return ledger;
     }
 
-    /** Returns the size limit: that of the ledger, or else the share of this node's disk. */
+    /**
+     * Returns the history's size limit in bytes: the replicated limit while there is a ledger, and
+     * afterwards this node's disk space for the history. It is 0 before the history has started.
+     */
     public long limit() {
         return ledger != null ? ledger.limit() : started ? log.writer.allowance() : 0;
     }
@@ -201,7 +273,7 @@ public final class History {
         return firstChanged;
     }
 
-    /** Returns the revision from which this node has every change. */
+    /** Returns the oldest revision from which on this node can read every change. */
     public long oldestReadable() {
         return Math.max(oldestReadable, log.missingThrough() + 1);
     }
@@ -211,25 +283,36 @@ public final class History {
     }
 
     /**
-     * Returns the first revision at which a watch may resume although its changes are gone. Earlier
-     * ones were compacted or replaced, which a watch must be told. The value is not replicated, and
+     * Returns the first revision at which a watch may resume even if this node no longer has the
+     * changes from there on. (A watch of a single key can do that if it can show that the key did
+     * not change meanwhile.) A watch that asks for an earlier revision must be told that a client
+     * has compacted the history, or that the keys were replaced. The value is not replicated, and
      * snapshots do not record it.
      */
     public long oldestResumable() {
         return oldestResumable;
     }
 
-    /** Raises {@link #oldestResumable}. */
+    /**
+     * Raises {@link #oldestResumable} to a revision, so that a watch from an earlier one is told
+     * that its changes are gone.
+     */
     public void forbidResumingBefore(long revision) {
         oldestResumable = Math.max(oldestResumable, revision);
     }
 
-    /** Notes that no key changed in a revision, although the history begins after it. */
+    /**
+     * Notes that no key changed in a revision. A watch from that revision then misses nothing by
+     * starting at the next one, even if the history begins only there. See {@link #skipEmpty}.
+     */
     public void noteEmpty(long revision) {
         emptyRevision = revision;
     }
 
-    /** Returns the given revision, or the next one if it is known to have no changes. */
+    /**
+     * Returns where a watch from {@code revision} should start: at the next revision if
+     * {@link #noteEmpty} has said that this one has no changes, and otherwise at this one.
+     */
     public long skipEmpty(long revision) {
         return revision == emptyRevision ? revision + 1 : revision;
     }
@@ -238,17 +321,20 @@ public final class History {
         return tombstones;
     }
 
-    /** Returns the position of the next change. */
+    /** Returns the position in the files at which the next change will be recorded. */
     public long end() {
         return log.end();
     }
 
-    /** Returns the size of the changes from the oldest revision on. */
+    /**
+     * Returns the size in bytes of the changes from the {@link #oldest} revision on: as the ledger
+     * counts them if there is one, and otherwise as the files hold them.
+     */
     public long bytes() {
         return ledger == null ? bytesFrom(oldest) : ledger.bytesFrom(oldest);
     }
 
-    /** Returns the size that the changes from a revision on have in the files. */
+    /** Returns how many bytes the changes at and after a revision take in the files. */
     public long bytesFrom(long revision) {
         return log.end() - log.positionOf(revision);
     }
@@ -263,7 +349,10 @@ public final class History {
         return added;
     }
 
-    /** Returns the heap that the history takes, apart from its buffers and tombstones. */
+    /**
+     * Returns the heap that the history takes, not counting the tombstones and the fixed buffers
+     * for new and for cached changes.
+     */
     public long heapBytes() {
         return log.heapBytes() + (ledger == null ? 0 : ledger.heapBytes());
     }
@@ -276,14 +365,19 @@ public final class History {
     }
 
     /**
-     * Returns the time of the newest change that a trim or a size limit has dropped. Returns
-     * Long.MIN_VALUE if there is none, or if the limit has doubled since then.
+     * Returns the time of the newest change that a trim, a size limit or a lack of space has
+     * dropped. If that time is recent, the history is too short for its readers. Returns
+     * Long.MIN_VALUE if no change was dropped like that, or if the limit has doubled since, so that
+     * the shortage is over.
      */
     long squeezedMs() {
         return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
     }
 
-    /** Returns a chunk that this node has dropped ahead of the cluster, or null. */
+    /**
+     * Returns a chunk that this node has dropped for lack of space although the cluster's history
+     * still includes it, or null. A leader uses it to trim the history to what its disk holds.
+     */
     @Nullable
     Chunk evicted() {
         return evicted != null && evicted.lastRevision > oldest ? evicted : null;
@@ -293,12 +387,18 @@ public final class History {
         return ledger == null ? hash(oldest, firstChanged) : ledger.digest(oldest);
     }
 
-    /** Returns the digest of a history without a ledger. */
+    /**
+     * Returns what a history without a ledger adds to the store's digest, the hash by which
+     * replicas compare their states. It covers only the two revisions on which the replicas agree.
+     */
     public static long hash(long oldest, long firstChanged) {
         return new StateHash(TRIMMED_TAG).add(oldest).add(firstChanged).end();
     }
 
-    /** Records a change at position {@link #end}. */
+    /**
+     * Records a change of a key at position {@link #end}. {@code before} is null if the change
+     * creates the key, and {@code after} is null if it deletes the key.
+     */
     public void add(
             byte[] key,
             long revision,
@@ -359,8 +459,9 @@ public final class History {
     }
 
     /**
-     * Returns whether writes must pause, because too many changes wait for the disk. Those of
-     * deletions may wait as long as the heap has room, but must not push out the tombstones.
+     * Returns whether the store must pause its writes, because too many changes are waiting to be
+     * written to the files. A backlog that comes only from deletions is tolerated, as long as it
+     * leaves enough spare heap for the tombstones and for what {@link #leaveSpare} has reserved.
      */
     public boolean isCongested() {
         return log.writer.isBehind()
@@ -369,32 +470,42 @@ public final class History {
     }
 
     /**
-     * Names the keys before the large revision that begins, or null when it ends. Its deletions can
-     * leave their old values in that tree while they wait for the disk.
+     * Passes the tree of all keys from before a large revision when that revision begins, and null
+     * when it ends. If the revision's deletions have to wait for the disk, they can then point to
+     * their old values in that tree instead of copying them.
      */
     public void shareWith(@Nullable KeyTree before) {
         log.shareWith(before);
     }
 
-    /** Returns the part of {@link #heapBytes} that is in such trees. */
+    /**
+     * Returns the part of {@link #heapBytes} that consists of pages of the trees that were passed
+     * to {@link #shareWith}.
+     */
     public long sharedBytes() {
         return log.sharedBytes();
     }
 
-    /** Notes that the changes so far, from a revision on, came from a snapshot. */
+    /**
+     * Notes that all changes recorded so far were copied from a snapshot, and that they begin at
+     * {@code firstRevision}.
+     */
     void loaded(long firstRevision) {
         firstChanged = firstRevision;
         untimedThrough = newest;
     }
 
-    /** Sets the limit of the ledger, if there still is one. */
+    /** Sets the ledger's size limit. It has no effect once a {@link #trim} has ended the ledger. */
     public void setLimit(long bytes) {
         if (ledger != null) {
             ledger.setLimit(bytes);
         }
     }
 
-    /** Drops the changes before a revision, as the leader has decided, and ends the ledger. */
+    /**
+     * Applies the leader's command to drop the changes before a revision. It also discards the
+     * ledger, so that from now on only commands move the oldest revision.
+     */
     public void trim(long revision) {
         ledger = null;
         if (revision > oldest) {
@@ -409,7 +520,10 @@ public final class History {
         forbidResumingBefore(revision);
     }
 
-    /** Drops the changes before a revision, and updates {@link #squeezedMs}. */
+    /**
+     * Drops the changes before a revision because of a trim or a size limit, and records the time
+     * of the newest dropped change in {@link #squeezedMs}.
+     */
     private void squeezeBefore(long revision) {
         if (revision - 1 > untimedThrough && revision > oldestReadable()) {
             squeezedMs = log.timeOf(revision - 1, squeezedMs);
@@ -426,7 +540,10 @@ public final class History {
         }
     }
 
-    /** Ends a revision, and drops the oldest ones until the ledger is within its limit. */
+    /**
+     * Call this after the last change of a revision. If there is a ledger, it drops the oldest
+     * revisions until the rest are within the ledger's limit.
+     */
     public void endRevision() {
         if (ledger != null && ledger.exceedsLimit()) {
             squeezeBefore(ledger.oldestWithinLimit());
@@ -438,12 +555,18 @@ public final class History {
         return Math.min(retainedFrom, newest);
     }
 
-    /** Keeps the changes from a revision on readable, if they still are and the disk has room. */
+    /**
+     * Asks this node to keep the changes from a revision on for its own clients, even after the
+     * cluster has dropped them. That does not bring back changes that are gone, and a lack of disk
+     * space overrides it.
+     */
     public void retainFrom(long revision) {
         retainedFrom = revision;
     }
 
-    /** Keeps the changes from a revision on for a view, until the result is run. */
+    /**
+     * Keeps the changes from a revision on for a view, and returns the action that releases them.
+     */
     public Runnable hold(long revision) {
         held.merge(revision, 1, Integer::sum);
         views++;
@@ -453,14 +576,18 @@ public final class History {
         };
     }
 
-    /** Returns the memory that one view may use to read ahead. */
+    /**
+     * Returns how many bytes one view may use to fetch old values before it needs them. The open
+     * views share a quarter of the spare heap that the tombstones leave.
+     */
     long readAheadBytes() {
         return Math.max(0, spareBytes.getAsLong() - tombstones.bytes()) / 4 / (views + 1);
     }
 
     /**
-     * Keeps all changes for a snapshot that copies them, until the result is run. They stay even if
-     * they exceed the allowance.
+     * Keeps all changes from the oldest revision on while a snapshot copies them, and returns the
+     * action that releases them. Unlike with {@link #hold}, they stay even if they exceed the
+     * history's share of the disk, because the snapshot would fail without them.
      */
     Runnable holdLedger() {
         Runnable release = hold(oldest);
@@ -481,7 +608,9 @@ public final class History {
         if (!tombstones.sweep(quota)) {
             return false;
         }
-        // Drop the older half early. At the limit, the recent tombstones would be dropped too.
+        // Once the tombstones take two thirds of the spare heap, forget those of the older half of
+        // the revisions. Otherwise they would reach the limit, where all of them are dropped at
+        // once.
         if (tombstones.bytes() > 0 && tombstones.bytes() > spareBytes.getAsLong() / 3 * 2) {
             long middle = (Math.max(tombstones.since(), oldestReadable) + oldestNeeded()) / 2;
             if (middle > tombstones.since() && middle < oldestNeeded()) {
@@ -507,7 +636,10 @@ public final class History {
         tombstones.forgetThrough(log.missingThrough(), deletions);
     }
 
-    /** Measures the disk, and tries a failed write again. Call this every second or so. */
+    /**
+     * Drops the changes that are no longer needed or do not fit, measures the disk space again, and
+     * retries a failed write. Call this about once a second.
+     */
     public void check() {
         if (!log.chunks().isEmpty() || log.writer.isFailing()) {
             droppedFor = -1;
@@ -519,8 +651,8 @@ public final class History {
 
     /**
      * Drops the oldest chunks until the rest fit the disk and the heap, even if a reader needs
-     * them. Snapshots must contain the changes in a ledger, so those are dropped only if they can
-     * neither be written nor held in the heap.
+     * them. The changes that a ledger lists are an exception, because snapshots must contain them.
+     * They are dropped only if writing fails and they no longer fit into the heap either.
      */
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
@@ -538,7 +670,7 @@ public final class History {
         }
     }
 
-    /** Records that this many of the oldest chunks are about to be dropped for lack of room. */
+    /** Records that this many of the oldest chunks are about to be dropped for lack of space. */
     private void noteEviction(int chunks) {
         Chunk last = log.chunks().get(chunks - 1);
         squeezedMs = Math.max(squeezedMs, last.lastTimeMs);
@@ -548,7 +680,10 @@ public final class History {
         }
     }
 
-    /** Lets go of all changes, and runs {@code then} when another history may use the files. */
+    /**
+     * Releases all changes, and runs {@code then} once no write is in progress, so that another
+     * history may take over the files.
+     */
     public void close(Runnable then) {
         closed = true;
         ledger = null;
@@ -556,7 +691,10 @@ public final class History {
         log.close(then);
     }
 
-    /** Returns the warning that a failed read has shortened the history. */
+    /**
+     * Returns the text of the warning that a failed read has shortened this node's history, which
+     * now starts at revision {@code from}.
+     */
     static String shortened(IOException cause, long from) {
         return FileProblem.reason(cause) + "; this node's history now starts at revision " + from
                 + ", and no key is affected";

@@ -17,8 +17,10 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists a history's chunks and the last change of each key, so that a start need not scan the
- * files.
+ * A summary of a long history of changes, which is stored when a snapshot is taken, so that a
+ * starting node need not scan the history's files. It lists the chunks (runs of consecutive
+ * changes), and the position (byte offset) of each key's last change. For a deleted key, a
+ * <i>tombstone</i> holds that position. Sizes are in bytes:
  *
  * <pre>
  *   index     = version(1) digest(8) from(8) since(8) count(4) chunk... count(8) tombstone...
@@ -28,8 +30,10 @@ import org.jspecify.annotations.Nullable;
  *   tombstone = length(2) key revision(8) position(8)
  * </pre>
  *
- * The digest is that of the store, and each of its keys has a position, in key order. Only version
- * 2 has the reach. It is written if a chunk borrows from an earlier one.
+ * <p>The digest is the hash of the store that the index belongs to. The positions at the end are
+ * those of the store's keys, in key order. {@code since} is {@link Tombstones#since}. A chunk's
+ * <i>reach</i> says how far before its start the changes lie from which it takes old values. Only
+ * version 2 has that field, and it is written only if some chunk has a reach.
  *
  * @param from the revision from which the chunks have all changes
  */
@@ -38,7 +42,10 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
     private static final int WITH_REACH = 2;
     private static final int BUFFER_BYTES = 256 << 10;
 
-    /** The CRC32C of any bytes that end with their own CRC32C. */
+    /**
+     * The CRC32C of any bytes that end with their own CRC32C is this constant. So the index can be
+     * verified without knowing where its content ends.
+     */
     private static final long RESIDUE = 0x48674bc7L;
 
     void write(long digest, KeyTree keys, OutputStream to) throws IOException {
@@ -70,11 +77,13 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
     }
 
     /**
-     * Reads the index of a snapshot, and links the keys to their last changes. Returns null, and
-     * changes nothing, unless there is a whole index for a store with this digest, whose tombstones
-     * fit.
+     * Reads the index that was stored for the snapshot at log index {@code snapshot}, and sets the
+     * position of the last change in each of the {@code keys}. Returns null and changes nothing if
+     * the index is missing or damaged, belongs to a store with another digest, or has too many
+     * tombstones.
      *
-     * @param spareBytes the heap for the tombstones, of which only a scan can keep the newest
+     * @param spareBytes the heap that the tombstones may take. If they need more, the caller scans
+     *     the files instead, because a scan can keep just the newest ones.
      */
     static @Nullable HistoryIndex read(
             HistoryFiles files, long snapshot, long digest, KeyTree keys, long spareBytes)

@@ -15,8 +15,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds a history while a snapshot is loaded: from the changes in the snapshot, or from the
- * files that were marked for it. It blocks, and no failure of the files stops it.
+ * Rebuilds the history of changes while a snapshot is loaded. There are two cases:
+ *
+ * <ul>
+ *   <li>The snapshot contains the changes. Call {@link #beginCopy}, then {@link #copy} for each
+ *       change, {@link #link} for each key, and finally {@link #copied}.
+ *   <li>The changes are in this node's files, and a <i>mark</i> records where they ended when the
+ *       snapshot was taken. Call {@link #recover}.
+ * </ul>
+ *
+ * <p>Either way, each key is <i>linked</i> to its last change: it gets that change's position (byte
+ * offset) in the files. For a deleted key, a <i>tombstone</i> holds the position.
+ *
+ * <p>The methods may block. If the files fail, the loader warns and returns a shorter history.
  */
 public final class HistoryLoader {
 
@@ -26,7 +37,8 @@ public final class HistoryLoader {
     private long firstChanged = Long.MAX_VALUE;
 
     /**
-     * Creates a loader. {@code spareBytes} returns how much heap the state loaded so far has left.
+     * Creates a loader. {@code spareBytes} returns how much heap is still free beside the part of
+     * the state that has been loaded so far.
      */
     public HistoryLoader(HistorySpace previous, LongSupplier spareBytes) {
         space = previous.forNextStore();
@@ -35,13 +47,19 @@ public final class HistoryLoader {
         copy.limitHeap(spareBytes);
     }
 
-    /** Starts to copy the changes of a self-contained snapshot, in place of what the files have. */
+    /**
+     * Starts to copy the changes out of a snapshot that contains them, and discards what the files
+     * held before.
+     */
     public void beginCopy(long limit, long oldest) {
         rewind(HistoryFiles.NO_SNAPSHOT);
         copy.start(limit, oldest, oldest);
     }
 
-    /** Copies a change. Until the keys arrive, each one's last change has a tombstone. */
+    /**
+     * Copies one change from the snapshot. The keys come later in the snapshot, so until then a
+     * tombstone remembers the position of each key's last change, even if the key was not deleted.
+     */
     public void copy(
             byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
         long position = copy.end();
@@ -53,7 +71,10 @@ public final class HistoryLoader {
         }
     }
 
-    /** Returns a key's cell with the position of the last change that was copied for it. */
+    /**
+     * Returns the given cell (a key's value and metadata) with the position of the last change that
+     * was copied for the key. It removes the tombstone that has held that position.
+     */
     public Cell link(byte[] key, Cell cell) {
         return copy.tombstones().bytes() == 0 ? cell : cell.at(copy.tombstones().take(key));
     }
@@ -63,7 +84,11 @@ public final class HistoryLoader {
         copy.limitTombstones();
     }
 
-    /** Returns the copied history of a store at a revision. It is not started if none was begun. */
+    /**
+     * Returns the copied history, for a store that is at {@code revision}. If {@link #beginCopy}
+     * was never called, the snapshot had no history. The result is then inactive, and the files are
+     * emptied.
+     */
     public History copied(long revision) {
         if (!copy.isStarted()) {
             rewind(HistoryFiles.NO_SNAPSHOT);
@@ -73,10 +98,15 @@ public final class HistoryLoader {
     }
 
     /**
-     * Continues the history that was marked for a snapshot, and links the keys to their last
-     * changes.
+     * Recovers the history from the files, up to the mark of a snapshot, and links the keys to
+     * their last changes. It uses the stored {@link HistoryIndex} if there is a valid one, and
+     * otherwise scans the files.
      *
-     * @param digest the digest of the snapshot's store
+     * @param snapshot the snapshot's log index
+     * @param digest the hash of the snapshot's store, which a stored index must match
+     * @param oldest the oldest revision of the history, according to the snapshot
+     * @param first the first revision at or after {@code oldest} that has changes
+     * @param revision the store's revision in the snapshot
      */
     public History recover(
             long snapshot, long digest, long oldest, long first, KeyTree keys, long revision) {
@@ -98,7 +128,11 @@ public final class HistoryLoader {
         return history;
     }
 
-    /** Returns the stored index, without the chunks that are gone or have no room, or null. */
+    /**
+     * Returns the index that was stored with the snapshot's mark, or null if there is no usable
+     * one. The oldest chunks (runs of changes) are left out if their files have been deleted since,
+     * or if the heap cannot hold the descriptions of all chunks.
+     */
     private @Nullable HistoryIndex readIndex(
             long snapshot, long digest, KeyTree keys, HistoryFiles.Extent stored) {
         long spare = spareBytes.getAsLong();
@@ -109,7 +143,8 @@ public final class HistoryLoader {
             space.warnings()
                     .accept("cannot read the index of the history: " + FileProblem.reason(e)
                             + "; this start takes longer; next: check the disk");
-            // Some keys may be linked, which would hide their changes from the scan.
+            // The failed read may have linked some keys already. Undo that, because the scan that
+            // follows skips the keys that have a position.
             for (TreeCursor at = keys.cursor(); at.isValid(); at.next()) {
                 at.cell().link(Cell.NOWHERE);
             }
@@ -129,7 +164,11 @@ public final class HistoryLoader {
                 index.tombstones());
     }
 
-    /** Reads the files backwards from their end, as far as they are valid. */
+    /**
+     * Builds the index by reading the files backwards from their end. It stops when it has all
+     * wanted changes, when the heap can describe no more of them, or at the first change that is
+     * missing or damaged.
+     */
     private HistoryIndex scan(
             HistoryFiles.Extent stored,
             long first,
@@ -138,7 +177,7 @@ public final class HistoryLoader {
             Consumer<IOException> damage) {
         Recovery recovery = new Recovery(keys, first, revision);
         try (HistoryFiles.Input input = space.files().open()) {
-            // The kernel does not read ahead backwards, so the steps are long.
+            // Read large blocks, because the kernel does not read ahead for a backward scan.
             ChangeReader reader = new ChangeReader(input, List.of(), (int) space.bufferBytes());
             long maxChunks = space.maxChunks(spareBytes.getAsLong());
             for (long position = stored.end();
@@ -149,7 +188,9 @@ public final class HistoryLoader {
             }
 
         } catch (IOException e) {
-            // The oldest files may be gone, because a history is trimmed after its snapshot too.
+            // A change that is missing at the start of the files is no damage: the node went on
+            // deleting old files after it took the snapshot. Nor is a change that release 1.2.0
+            // left out to save space.
             if (!(e instanceof UnreadableChange change
                     && (change.isLeftOut()
                             || change.absent && change.position < stored.certain()))) {
@@ -175,13 +216,19 @@ public final class HistoryLoader {
         final Tombstones tombstones = new Tombstones();
         final KeyTree keys;
 
-        /** The first revision that is wanted. Earlier changes only lend their values. */
+        /**
+         * The first revision that readers may ask for. Earlier changes are scanned only because
+         * later ones refer to them for their old values.
+         */
         final long first;
 
-        /** The first position that the wanted changes so far need. */
+        /**
+         * The lowest position that the changes scanned so far need, including the earlier changes
+         * that hold their old values. Only changes from revision {@link #first} on count.
+         */
         long needed = Long.MAX_VALUE;
 
-        /** The revision from which all changes were found. */
+        /** The oldest revision from which on the backward scan has found every change. */
         long from;
 
         @Nullable
@@ -214,7 +261,11 @@ public final class HistoryLoader {
             next = change;
         }
 
-        /** Links a key to this change if it is its last. Returns false if the two disagree. */
+        /**
+         * Links a key to this change, unless the backward scan has already found a later change of
+         * the key. Returns false if this is the key's last change but contradicts the snapshot, for
+         * example because it wrote another value than the key has there.
+         */
         private boolean link(RecordedChange change) {
             PackedCell live = keys.find(change.key());
             Cell after = change.after();

@@ -6,24 +6,33 @@ import io.raftd.raft.model.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns "keep the changes of the last ten minutes" into commands, which the leader writes to the
- * log so that all replicas drop the same changes. Older changes stay while they take less than an
- * eighth of the state limit, or 64 MiB if that is less.
+ * Decides how much of the history of changes the cluster keeps. It turns "keep the changes of the
+ * last ten minutes" into commands, which the leader writes to the log so that all replicas drop the
+ * same changes. Older changes stay too while the history is below a minimum size: an eighth of the
+ * limit of the state, or 64 MiB if that is less.
  *
- * <p>From feature level 4 on, the leader names the oldest revision by time alone, and each node
- * fits its own disk. Below, it sets the limit of the {@link Ledger}, which every snapshot contains
- * and so must fit its disk. An earlier release may have to hold that much in its heap, so it is at
- * most that eighth plus half of what the state leaves unused.
+ * <p>From feature level 4 on, the leader sends <i>trim</i> commands, which name the oldest revision
+ * to keep. A node whose disk cannot hold that much drops more by itself.
  *
- * @param windowMs for how long changes are kept, if there is room
+ * <p>Below level 4, every snapshot contains the changes, so all nodes must keep the same ones. The
+ * leader then sets a limit in bytes, which each replica enforces with its {@link Ledger}. That
+ * limit must fit the leader's disk. A node of an earlier release may keep the whole history in its
+ * heap, so the limit is also at most an eighth of the state's limit plus half of what the state
+ * leaves unused.
+ *
+ * @param windowMs for how long changes are kept, if there is enough space
  */
 public record HistoryPolicy(long windowMs) {
     public static final HistoryPolicy DEFAULT = new HistoryPolicy(600_000);
 
-    /** A history that lack of room cuts shorter than this is worth a warning. */
+    /** If a lack of space makes the history cover less than this time, the node warns. */
     private static final long SHORT_MS = 60_000;
 
-    /** Returns the command that is due, or null. {@code level} is the highest that it may need. */
+    /**
+     * Returns the command that the leader should propose now, or null if none is needed.
+     *
+     * @param level the highest feature level that the command may require
+     */
     public @Nullable MvccCommand command(
             History history, long nowMs, long stateBytes, long maxStateBytes, int level) {
         long least = Math.max(1, Math.min(maxStateBytes / 8, MvccCommand.SMALL_HISTORY_BYTES));
@@ -34,13 +43,15 @@ public record HistoryPolicy(long windowMs) {
                     oldestKept(history, recent, least), oldestEvicted(history, nowMs, least));
             return oldest > history.oldest() ? new MvccCommand.TrimHistory(oldest) : null;
         }
-        // A small history does no harm in a snapshot, and is no reason to raise the level. But it
-        // may be small only because a single revision exceeds its limit.
+        // The first trim raises the cluster to level 4, which is not worth it while the history is
+        // small enough for snapshots. But a history also counts as too large if its limit has just
+        // dropped recent changes: one huge revision can leave it almost empty.
         boolean outgrown = history.bytes() > least / 16 || nowMs < shortUntilMs(history);
         if (level >= Snapshot.SEPARATE_HISTORY_LEVEL && outgrown) {
             return new MvccCommand.TrimHistory(history.oldest());
         }
-        // If a trim is allowed, keep the limit high, so that no large change is dropped before it.
+        // If the level allows a trim, keep the limit at 64 MiB until the first one, so that a large
+        // change is not dropped before that trim is applied.
         long limit = level >= Snapshot.SEPARATE_HISTORY_LEVEL
                 ? MvccCommand.SMALL_HISTORY_BYTES
                 : steppedLimit(
@@ -61,12 +72,14 @@ public record HistoryPolicy(long windowMs) {
     }
 
     /**
-     * Returns a limit that holds the changes from revision {@code recent} on, within the bounds.
+     * Returns a size limit that is high enough for the changes from revision {@code recent} on, but
+     * stays between about {@code least} and {@code most} bytes.
      */
     private static long steppedLimit(Ledger ledger, long recent, long least, long most) {
-        // The headroom takes the writes that arrive before a higher limit is applied.
+        // Add headroom for the writes that arrive before the next raise of the limit is applied.
         long wanted = Math.min(most, ledger.bytesFrom(recent) + least * 2 / 3);
-        // The limit moves in steps, and falls one step later than it rises, so it does not flap.
+        // Change the limit only in whole steps, and lower it only once it is more than a step too
+        // high. So small changes in the rate of writes do not cause a new command each time.
         long step = Math.max(1, least / 4);
         long low = roundDown(wanted, least, step);
         long high = roundDown(wanted + step, least, step);
@@ -78,7 +91,11 @@ public record HistoryPolicy(long windowMs) {
         return least + Math.max(0, bytes - least) / step * step;
     }
 
-    /** Returns the revision to trim to, or 0. It moves in steps, so that the commands are few. */
+    /**
+     * Returns the oldest revision to keep, or 0 if no trim is due. The history keeps the changes
+     * from revision {@code recent} on, and at least {@code least} bytes. A trim is due only once it
+     * exceeds that size by a quarter of {@code least}, so that the commands are few.
+     */
     private static long oldestKept(History history, long recent, long least) {
         ChangeLog log = history.log;
         long wanted = Math.max(least, history.bytesFrom(recent));
@@ -88,8 +105,10 @@ public record HistoryPolicy(long windowMs) {
     }
 
     /**
-     * Returns the revision to trim to if the leader's disk holds less than the window, or 0. It
-     * moves about once per window.
+     * Returns the oldest revision to keep if the leader has already dropped changes for lack of
+     * space, or 0 if no trim is due for that reason. {@link #oldestKept} sees only the changes that
+     * the leader still has, so it may never trim in that case. This method trims up to the dropped
+     * changes once they are older than {@link #windowMs}, which happens about once per window.
      */
     private long oldestEvicted(History history, long nowMs, long least) {
         Chunk gone = history.evicted();
@@ -100,7 +119,11 @@ public record HistoryPolicy(long windowMs) {
                 : 0;
     }
 
-    /** Returns until which cluster time the history is too short for want of room, or 0. */
+    /**
+     * Returns the cluster time until which the history counts as too short, because a lack of space
+     * has dropped changes that were less than {@link #SHORT_MS} old (or {@link #windowMs}, if that
+     * is less). If the history is long enough, the result is in the past or 0.
+     */
     public long shortUntilMs(History history) {
         return Math.max(0, history.squeezedMs() + Math.min(SHORT_MS, windowMs));
     }

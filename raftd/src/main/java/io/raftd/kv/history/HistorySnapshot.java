@@ -9,7 +9,14 @@ import io.raftd.node.port.MissingChanges;
 import java.io.IOException;
 import java.util.List;
 
-/** A history as it goes into a snapshot. It must be closed on the event loop. */
+/**
+ * Captures the history of changes at the moment of a snapshot, so that another thread can write it.
+ * It must be closed on the event loop.
+ *
+ * <p>Until the leader first trims the history, the snapshot is <i>self-contained</i>: it includes
+ * the changes, which {@link #forEach} supplies. After that, the changes stay in the history's own
+ * files, and {@link #mark} records where they ended at this snapshot.
+ */
 public final class HistorySnapshot implements AutoCloseable {
     private final ChangeLog log;
     private final Runnable release;
@@ -26,7 +33,11 @@ public final class HistorySnapshot implements AutoCloseable {
     private final boolean needsMark;
     private final long digestChange;
 
-    /** The chunks of a history that needs an index, otherwise none. */
+    /**
+     * The chunks (runs of changes) to list in a {@link HistoryIndex}. The list is empty if no index
+     * is needed, because the snapshot is self-contained or the history is short enough to scan at a
+     * start.
+     */
     private final List<Chunk> indexed;
 
     /** Receives changes in order. */
@@ -57,7 +68,10 @@ public final class HistorySnapshot implements AutoCloseable {
         release = selfContained ? history.holdLedger() : () -> {};
     }
 
-    /** Describes an empty history in the format of the given one, for a store at that revision. */
+    /**
+     * Describes an empty history for a store at {@code revision}, for a snapshot that leaves the
+     * changes out. The snapshot keeps the format that it would have with the given history.
+     */
     public HistorySnapshot(History history, long revision) {
         log = history.log;
         started = history.isStarted();
@@ -79,7 +93,8 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Returns by how much the snapshot's digest differs from the store's, if it omits the changes.
+     * Returns what must be added to the store's digest (the hash of its state) to get the
+     * snapshot's digest. It is 0 unless the snapshot replaces the history with an empty one.
      */
     public long digestChange() {
         return digestChange;
@@ -100,7 +115,8 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Returns whether the snapshot need not wait for changes to reach the files. Call this on the
+     * Returns whether the snapshot can be written now. If it relies on the files, it must wait
+     * until its changes have been written there, unless those writes are failing. Call this on the
      * event loop.
      */
     public boolean isReady() {
@@ -153,8 +169,10 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Makes the files durable for the snapshot at an index, and describes a long history for the
-     * next start. The snapshot is valid without either.
+     * Fsyncs the history's files, and records where they end for the snapshot at log index
+     * {@code index}. For a long history, it also stores a {@link HistoryIndex}, which spares the
+     * next start a scan of the files. A failure of either step only causes a warning, because the
+     * snapshot is valid without them.
      *
      * @param digest the digest of the store that has these keys and tombstones
      */

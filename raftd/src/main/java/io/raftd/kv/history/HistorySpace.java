@@ -5,10 +5,11 @@ import io.raftd.node.port.HistoryFiles;
 import java.util.function.Consumer;
 
 /**
- * Where a history lives.
+ * The files and the memory in which a store keeps its history of changes.
  *
- * @param bufferBytes the heap for the newest changes. Those read from the files get as much again.
- * @param warnings is told when the files fail. Any thread may call it.
+ * @param bufferBytes how much heap the newest changes may take. The cache of changes that were read
+ *     back from the files may take the same amount.
+ * @param warnings receives a message whenever the files fail. Any thread may call it.
  */
 public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String> warnings) {
     /** Returns a space for a store without a data directory. */
@@ -22,8 +23,9 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * Returns the space for a store that is loaded from a snapshot. Two stores never share a heap
-     * space.
+     * Returns the space for the store that replaces this one when a snapshot is loaded. Files on
+     * disk are handed over to the new store. A history that is kept only in the heap is not, so the
+     * new store then gets an empty space of its own.
      */
     HistorySpace forNextStore() {
         return files instanceof HeapFiles heap && heap.isKeeping() ? inHeap() : this;
@@ -34,20 +36,29 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * Returns how far back a change may borrow its old value. Lenders take up to that much extra
-     * disk space, so it is a small part of the allowance.
+     * Returns how many bytes back the key's previous change may lie, if a new change is to refer to
+     * it for its old value instead of repeating that value. Up to this many bytes of expired
+     * changes must then stay on disk. So the distance is at most a sixteenth of {@code allowance},
+     * the history's share of the disk.
      */
     long borrowingDistance(long allowance) {
         return Math.min(
                 ChangeFormat.MAX_BORROWING_DISTANCE, Math.min(8 * bufferBytes, allowance / 16));
     }
 
-    /** Returns the size of the longest history that a start scans. A longer one gets an index. */
+    /**
+     * Returns the size in bytes up to which a starting node simply scans the history's files. For a
+     * longer history, each snapshot stores a {@link HistoryIndex} that replaces the scan.
+     */
     long shortBytes() {
         return 16 * bufferBytes;
     }
 
-    /** Returns how many {@link Chunk} objects fit into the heap, given its spare bytes. */
+    /**
+     * Returns how many {@link Chunk} objects the history may keep in the heap, if the store has
+     * {@code spareBytes} of heap unused. Each describes a run of changes in the files, so this also
+     * limits the history's length.
+     */
     long maxChunks(long spareBytes) {
         return Math.max(2 * bufferBytes, spareBytes / 2) / Chunk.BYTES;
     }

@@ -7,15 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size and the hash of each revision of a history. Below feature level 4 they are replicated
- * state: every replica drops what exceeds a limit in bytes, and the rest is part of the digest.
+ * Keeps account of the size and the hash of each revision in the history of changes. It is used
+ * until the leader first trims the history, which needs feature level 4.
+ *
+ * <p>Until then, the history is replicated state, so all replicas must keep exactly the same
+ * changes. Each drops the oldest revisions when the sizes in its ledger exceed the same limit. The
+ * hashes of the remaining changes go into the store's <i>digest</i>, by which replicas compare
+ * their states.
  */
 public final class Ledger {
 
-    /** The hash seed: "history" in ASCII. */
+    /** The seed of the ledger's hashes. It is the word "history" in ASCII. */
     private static final long HISTORY_TAG = 0x686973746f7279L;
 
-    /** What a change counts without its key and values. */
+    /** The bytes that each change counts towards the limit, in addition to its key and values. */
     private static final int OVERHEAD = 192;
 
     private static final int BYTES = 0;
@@ -24,16 +29,20 @@ public final class Ledger {
     private static final int SUMS = 3;
     private static final int PAGE_REVISIONS = 256;
 
-    /** The heap size of one revision. */
+    /** The bytes of heap that the ledger takes for each revision. */
     public static final int REVISION_BYTES = SUMS * Long.BYTES;
 
-    /** For each revision, the sums of all earlier changes. */
+    /**
+     * For each revision, the total size, hash and number of all changes before it. Subtracting
+     * these from {@link #totals} gives the sums from that revision on. Each page holds
+     * {@link #PAGE_REVISIONS} revisions.
+     */
     private final List<long[]> pages = new ArrayList<>();
 
     private final long[] totals = new long[SUMS];
     private long limit;
 
-    /** The revision with which the first page starts. */
+    /** The revision whose sums come first in {@link #pages}. */
     private long base;
 
     private long first;
@@ -43,7 +52,7 @@ public final class Ledger {
         this.limit = limit;
     }
 
-    /** Returns a change's share of the digest. */
+    /** Returns what one change adds to the store's digest. */
     public static long hash(long revision, @Nullable Cell before, @Nullable Cell after) {
         return new StateHash(HISTORY_TAG)
                 .add(revision)
@@ -52,7 +61,10 @@ public final class Ledger {
                 .end();
     }
 
-    /** Returns the digest of a history without its changes. */
+    /**
+     * Returns what the history's size limit and oldest revision add to the store's digest. That is
+     * all that an empty history adds.
+     */
     public static long hash(long limit, long oldest) {
         return new StateHash(HISTORY_TAG).add(limit).add(oldest).end();
     }
@@ -69,7 +81,10 @@ public final class Ledger {
         return (end - base) * REVISION_BYTES;
     }
 
-    /** Adds a change of the last revision, or of the one that follows it. */
+    /**
+     * Adds a change to the totals. It must belong to the newest revision in the ledger, or begin
+     * the next one.
+     */
     void add(RecordedChange change) {
         if (first == end) {
             pages.clear();
@@ -122,7 +137,10 @@ public final class Ledger {
         return bytesFrom(first) > limit;
     }
 
-    /** Returns the oldest revision from which the changes are within the limit. */
+    /**
+     * Returns the oldest revision to keep so that the changes from there on fit the limit. Call
+     * this only if {@link #exceedsLimit}.
+     */
     long oldestWithinLimit() {
         return bytesFrom(first + 1) <= limit
                 ? first + 1

@@ -7,8 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks at a start which changes can still read their borrowed old values. Those that borrow from
- * before the first chunk may have lost them.
+ * Checks, when a history is recovered from its files, which changes still have their old values. A
+ * change may <i>borrow</i> its old value: the files then have that value only in the key's previous
+ * change, the <i>lender</i>.
+ *
+ * <p>The recovered history is a list of chunks, which are runs of consecutive changes. A lender
+ * inside those chunks is known to exist. A lender before the first chunk may have been deleted, so
+ * the check tries to read it. The usable history begins after the last change whose lender is gone.
  */
 final class LenderCheck {
     private final List<Chunk> chunks;
@@ -17,16 +22,18 @@ final class LenderCheck {
     private long needs;
 
     /**
-     * The checked chunks.
+     * The outcome of the check.
      *
-     * @param needs the first position that the readable changes need
-     * @param lostThrough the last revision that has lost an old value, or -1
+     * @param chunks the chunks that were checked, of which one may have been split in two
+     * @param needs the lowest position (byte offset) in the files that the usable changes need
+     * @param lostThrough the last revision that has lost an old value, or -1 if none has
      */
     record Result(List<Chunk> chunks, long needs, long lostThrough) {}
 
     /**
-     * Prepares a check of chunks that reach to {@code end}. Revisions before {@code firstWanted}
-     * only lend.
+     * Prepares a check of the chunks that were found, which end at position {@code end}. Readers
+     * never ask for revisions before {@code firstWanted}: those changes are kept only as lenders,
+     * so their own lenders are not looked for.
      */
     LenderCheck(List<Chunk> found, long end, long firstWanted) {
         chunks = new ArrayList<>(found);
@@ -54,8 +61,8 @@ final class LenderCheck {
     }
 
     /**
-     * Returns whether a chunk has all its lenders. One that lacks a lender is divided, so that its
-     * later changes stay.
+     * Returns whether every change in the chunk at an index has its lender. If not, the chunk is
+     * split after the last change that lacks its lender, so that the later changes stay usable.
      */
     private boolean hasAllLenders(int chunk, ChangeSource sequential, ChangeSource scattered)
             throws UnreadableChange {
@@ -80,7 +87,8 @@ final class LenderCheck {
                     || change.revision() >= firstWanted
                             && change.completed(source).absentBytes() == 0;
         } catch (UnreadableChange gone) {
-            // Any bytes before the first chunk may have been dropped, or never have arrived.
+            // This is no damage. Bytes before the first chunk may have been deleted, or may not
+            // have been part of the history that this node received with a snapshot.
             return false;
         }
     }

@@ -7,14 +7,20 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the values of keys at an old revision, for one reader. When it must read the files, it
- * also fetches the reader's next keys, twice as many each time.
+ * Looks up the values that keys had at an old revision, for one reader. It finds them in the
+ * history of changes, whose newest part is in the heap and the rest in files.
+ *
+ * <p>A read from the files is slow, so each one also fetches the values of the keys that the reader
+ * will ask for next. The number of those keys doubles with each read, up to {@link #MAX_KEYS}.
  */
 public final class OldValues {
     private static final int MAX_KEYS = 1024;
     private static final int MAX_VALUE_BYTES = 128 << 10;
 
-    /** The work of one read from the files, after which other readers get their turn. */
+    /**
+     * How much work (in the unit of {@link Quota}) one search of the files may do before other
+     * readers get their turn.
+     */
     private static final long READ_WORK = 2048L * Quota.KEY;
 
     private final History history;
@@ -32,17 +38,23 @@ public final class OldValues {
     /** Whether the reader is a client, and not a log entry that is being applied. */
     private boolean forClient;
 
-    /** The keys that a reader comes to next. */
+    /**
+     * Tells which keys the reader will ask for next, so that they can be fetched in the same read.
+     */
     public interface Upcoming {
         /**
-         * Looks at about {@code keys} keys, and passes on the changed ones with their positions.
+         * Looks at about {@code keys} of the reader's next keys. Each one that has changed since
+         * the old revision is passed to {@code to}, with the position of its last change in the
+         * history.
          */
         void changed(int keys, ObjLongConsumer<byte[]> to, Quota quota);
     }
 
     /**
-     * Creates a reader of the values at a revision. {@code base} is the store's revision before the
-     * last restore.
+     * Creates a reader of the values at {@code revision}.
+     *
+     * @param base the store's revision before the last restore, from which stored revisions are
+     *     counted
      */
     public OldValues(History history, long revision, long base) {
         this.history = history;
@@ -50,18 +62,27 @@ public final class OldValues {
         this.base = base;
     }
 
-    /** Lets the entries that are being applied read the files first. */
+    /**
+     * Marks this reader as serving a client. Its reads from the files then queue behind those of
+     * log entries that are being applied, which hold up all writes while they wait.
+     */
     public void yieldToEntries() {
         forClient = true;
     }
 
-    /** Keeps the changes after the revision in the history, until the result is run. */
+    /**
+     * Keeps the history from dropping the changes that this reader needs, and returns the action
+     * that releases them. It also marks the reader as serving a client.
+     */
     public Runnable hold() {
         yieldToEntries();
         return history.hold(revision + 1);
     }
 
-    /** Returns whether this node no longer has all changes after the revision. */
+    /**
+     * Returns whether the old values can no longer be found, because this node has dropped or
+     * cannot read some of the changes after the revision.
+     */
     public boolean isLost() {
         return failed || history.isClosed() || history.log.missingThrough() > revision;
     }
@@ -70,14 +91,20 @@ public final class OldValues {
         return fileReads;
     }
 
-    /** Returns the memory of the last search, unless the history still has its values anyway. */
+    /**
+     * Returns the heap that the last search holds. Returns 0 while all changes after the revision
+     * are in the heap anyway, because the search then only shares their values.
+     */
     public long heapBytes() {
         return heapBytes > 0 && history.isCold(revision + 1) ? heapBytes : 0;
     }
 
     /**
-     * Searches for a key whose last change, at position {@code newest}, came after the revision.
-     * Returns whether {@link #cell} has the answer. If not, ask again unless this {@link #isLost}.
+     * Searches for the old value of a key that has changed since the revision. {@code newest} is
+     * the position (byte offset) of the key's last change in the history.
+     *
+     * <p>Returns true if {@link #cell} now has the answer. It returns false if the quota ran out or
+     * the files must be read first. Call it again later then, unless {@link #isLost} is true.
      */
     public boolean find(byte[] key, long newest, Upcoming upcoming, Quota quota) {
         if (reading || isLost()) {
@@ -110,7 +137,10 @@ public final class OldValues {
         return wanted.loaded;
     }
 
-    /** Returns the cell that {@link #find} has found, or null if the key was absent. */
+    /**
+     * Returns the value and metadata that {@link #find} has found, or null if the key did not exist
+     * at the revision.
+     */
     public @Nullable Cell cell() {
         return cell;
     }

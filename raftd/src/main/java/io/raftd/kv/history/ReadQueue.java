@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the reads from the history's files in the order of their arrival. Only one is in progress,
- * so its reader usually gets a turn before the next one takes memory.
+ * Runs reads of the history's files on a worker thread, in the order of their arrival unless one is
+ * urgent. Only one read is in progress at a time. That limits memory, because a reader can usually
+ * consume its result before the next read has produced another.
  */
 final class ReadQueue {
     private final Supplier<HistoryFiles.Input> files;
@@ -22,7 +23,11 @@ final class ReadQueue {
     private Worker worker = Worker.INLINE;
     private boolean busy;
 
-    /** Reads on the worker's thread, from two sources that suit different patterns of access. */
+    /**
+     * A read that runs on the worker thread. Both sources have the same changes: {@code sequential}
+     * reads large blocks and suits consecutive changes, while {@code scattered} reads small blocks
+     * and suits changes that lie far apart.
+     */
     interface Read<T> {
         T run(ChangeSource sequential, ChangeSource scattered) throws UnreadableChange;
     }

@@ -6,17 +6,24 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of the history. {@link ChangeFormat} says how the files hold it.
+ * One put or deletion of one key, as the history of changes records it. {@link ChangeFormat} says
+ * how the files hold it. They may leave out the old value, if the key's previous change has that as
+ * its new value.
  *
- * @param position where the change starts in this node's files
- * @param length its size there
+ * @param position the byte offset at which the change starts in this node's history
+ * @param length the number of bytes that the change takes in the files
  * @param index how many changes of the same revision come before this one
- * @param logIndex the entry that made the change, or 0 if it came from a snapshot that does not say
+ * @param logIndex the Raft log entry that made the change, or 0 if the change was copied from a
+ *     snapshot, which does not record that
  * @param timeMs the cluster time of the change
  * @param previous the position of the key's previous change, or {@link Cell#NOWHERE}
- * @param linkedAfter see {@link Tombstones#since}
- * @param absentBytes the length of the old value if {@code before} lacks it, otherwise 0. See
- *     {@link #completed}.
+ * @param linkedAfter the revision up to which the node may have forgotten deleted keys when it
+ *     recorded this change. If this key was deleted that early, {@code previous} may not point to
+ *     the deletion.
+ * @param before the key's value and metadata before the change, or null if it did not exist
+ * @param after the key's value and metadata after the change, or null if it was deleted
+ * @param absentBytes the length of the old value if the files left it out and {@link #completed}
+ *     has yet to fetch it, otherwise 0
  */
 public record RecordedChange(
         long position,
@@ -32,22 +39,34 @@ public record RecordedChange(
         @Nullable Cell before,
         @Nullable Cell after,
         int absentBytes) {
-    /** What a change takes in the heap, beyond its key and its cells. */
+    /**
+     * The bytes of heap that a change takes, not counting its key, {@code before} and
+     * {@code after}.
+     */
     private static final int OBJECT_BYTES = 226;
 
-    /** The same for a cell, beyond its value. */
+    /**
+     * The bytes of heap that each of {@code before} and {@code after} takes, not counting its
+     * value.
+     */
     private static final int CELL_BYTES = 32;
 
     long end() {
         return position + length;
     }
 
-    /** Returns the first position that a reader needs for the whole of this change. */
+    /**
+     * Returns the lowest position that a reader of this change needs: that of the key's previous
+     * change if the files have the old value only there, and otherwise this change's own.
+     */
     long needs() {
         return format == ChangeFormat.BORROWING ? previous : position;
     }
 
-    /** Returns the size of the change in the heap, once it is {@link #completed}. */
+    /**
+     * Returns the heap that the change takes with both of its values, even if the old value has not
+     * been fetched yet.
+     */
     int heapBytes() {
         return OBJECT_BYTES + key.length + heapBytes(before) + heapBytes(after) + absentBytes;
     }
@@ -56,19 +75,28 @@ public record RecordedChange(
         return cell == null ? 0 : CELL_BYTES + cell.value().length();
     }
 
-    /** Returns whether the given change is the next one in a history without gaps. */
+    /**
+     * Returns whether {@code next} directly follows this change: it is the next change of the same
+     * revision, or the first one of the next revision.
+     */
     boolean precedes(RecordedChange next) {
         return next.index == 0
                 ? revision + 1 == next.revision
                 : revision == next.revision && index + 1 == next.index;
     }
 
-    /** Returns whether this change is in a range, if there is one, and lacks its old value. */
+    /**
+     * Returns whether the old value has yet to be fetched and the key is in {@code keys}. A null
+     * range contains no key.
+     */
     boolean isIncompleteIn(@Nullable KeyRange keys) {
         return keys != null && absentBytes > 0 && keys.contains(key);
     }
 
-    /** Returns this change with its old value, which it may have to read from the previous one. */
+    /**
+     * Returns this change including its old value. If the files left that value out, it is read
+     * from the key's previous change in {@code source}.
+     */
     RecordedChange completed(ChangeSource source) throws UnreadableChange {
         if (before == null || absentBytes == 0) {
             return this;
@@ -91,7 +119,10 @@ public record RecordedChange(
         return old;
     }
 
-    /** Returns this new change with the length that its format gives it. */
+    /**
+     * Returns a copy of this change with {@code length} set to its encoded size. A new change is
+     * created with a length of 0, because the size depends on its other fields.
+     */
     RecordedChange measured() {
         return with(format.length(this), before);
     }

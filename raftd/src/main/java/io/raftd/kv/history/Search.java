@@ -4,13 +4,16 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
-/** Binary search by a test, in sequences where all that fail it come before all that pass. */
+/**
+ * Binary search for the first element that passes a test. All elements that fail the test must come
+ * before all that pass it.
+ */
 final class Search {
     private Search() {}
 
     /**
-     * Returns the first number from {@code from} on that passes, or {@code to} if none before it
-     * does.
+     * Returns the lowest number that passes the test, from {@code from} up to but excluding
+     * {@code to}. Returns {@code to} if none passes.
      */
     static long first(long from, long to, LongPredicate test) {
         long low = from;

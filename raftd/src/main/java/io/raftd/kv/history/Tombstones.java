@@ -11,13 +11,21 @@ import io.raftd.kv.tree.TreeCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Points from each recently deleted key to its deletion, so that a read at an old revision finds
- * the key. When memory is short they are forgotten early, which ends such reads but no watch.
+ * Remembers recently deleted keys. A key's <i>tombstone</i> holds the position (byte offset) of its
+ * deletion in the history of changes, so that a read at an older revision can still find the key
+ * and its value.
+ *
+ * <p>When memory is short, tombstones are forgotten early. Reads at the revisions before those
+ * deletions then fail, but watches are not affected, because they need no tombstones. Forgetting
+ * only raises {@link #since}, and {@link #sweep} frees the memory later, a little at a time.
  */
 public final class Tombstones {
     private static final byte[] NOTHING = {};
 
-    /** How many tombstones a sweep looks at for each one that has become obsolete. */
+    /**
+     * How many tombstones {@link #sweep} examines for each one that is forgotten. They are ordered
+     * by key and not by age, so it has to search for the forgotten ones.
+     */
     private static final int SWEEP_RATE = 4;
 
     private KeyTree tree = new KeyTree();
@@ -25,12 +33,16 @@ public final class Tombstones {
     private long since;
     private long newest;
 
-    /** Where the sweep goes on, and how many tombstones it still has to look at. */
+    /** The last key that {@link #sweep} has examined. It continues after that key. */
     private byte[] swept = NOTHING;
 
+    /** How many more tombstones {@link #sweep} has to examine. */
     private long toSweep;
 
-    /** Returns a read-only copy, whose tree must be unpinned. */
+    /**
+     * Returns a read-only copy that later changes do not affect. It shares the pages of the
+     * copy-on-write tree, so the caller must unpin the copy's {@link #tree} when it is done.
+     */
     public Tombstones pin() {
         Tombstones copy = new Tombstones();
         copy.tree = tree.pin();
@@ -39,12 +51,18 @@ public final class Tombstones {
         return copy;
     }
 
-    /** Returns the keys. A tombstone's create revision is the revision of the deletion. */
+    /**
+     * Returns the tombstones as a tree of the deleted keys. In each key's metadata, the field for
+     * the create revision holds the revision of the deletion.
+     */
     public KeyTree tree() {
         return tree;
     }
 
-    /** Returns the revision after which no tombstone has been dropped. */
+    /**
+     * Returns the revision up to which tombstones may have been forgotten. Every key that was
+     * deleted after it, and not created again, has a tombstone.
+     */
     public long since() {
         return since;
     }
@@ -53,12 +71,20 @@ public final class Tombstones {
         return bytes;
     }
 
-    /** Adds a tombstone for a key that has none, and whose creation is unknown. */
+    /**
+     * Adds a tombstone without recording when the deleted key had been created. The key must not
+     * have a tombstone yet.
+     */
     void add(byte[] key, long revision, long position) {
         add(key, null, revision, position);
     }
 
-    /** Adds a tombstone for a key that has none, and whose last cell was {@code deleted}. */
+    /**
+     * Adds a tombstone for a key that was deleted at {@code revision}, unless the tombstones of
+     * that revision are forgotten already. The key must not have a tombstone yet.
+     *
+     * @param deleted the key's last value and metadata, or null if they are unknown
+     */
     void add(byte[] key, @Nullable Cell deleted, long revision, long position) {
         if (revision > since) {
             long createdAt = deleted == null ? 0 : deleted.createRevision();
@@ -81,9 +107,11 @@ public final class Tombstones {
     }
 
     /**
-     * Marks the tombstones up to a revision as obsolete, for {@link #sweep} to free.
+     * Forgets the tombstones of all deletions up to and including a revision. If that leaves none,
+     * their memory is freed at once, and otherwise by {@link #sweep}.
      *
-     * @param count the most that this can affect, which sets how far the sweep goes
+     * @param count how many tombstones this affects at most, which decides how many the sweep
+     *     examines
      */
     void forgetThrough(long revision, long count) {
         since = Math.max(since, revision);
@@ -95,7 +123,10 @@ public final class Tombstones {
         toSweep = Math.min(tree.size(), toSweep + SWEEP_RATE * count);
     }
 
-    /** Frees the memory of forgotten tombstones. Returns false if the quota ran out first. */
+    /**
+     * Frees the memory of forgotten tombstones, for as long as the quota of work lasts. Returns
+     * false if the quota ran out before the sweep was done.
+     */
     boolean sweep(Quota quota) {
         while (toSweep > 0 && bytes > 0) {
             if (quota.isUsedUp()) {

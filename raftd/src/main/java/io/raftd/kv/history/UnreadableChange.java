@@ -3,14 +3,19 @@ package io.raftd.kv.history;
 import java.io.IOException;
 import java.io.Serial;
 
-/** Thrown for a change that the files do not give back as it was written. */
+/**
+ * Thrown if a change cannot be read from the history's files, because it is missing or damaged, or
+ * because the disk reports an error.
+ */
 final class UnreadableChange extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;
 
     final long position;
 
-    /** Whether nothing is stored there, rather than something wrong. */
+    /**
+     * Whether the change's bytes are missing from the files, as opposed to damaged or unreadable.
+     */
     final boolean absent;
 
     private boolean leftOut;
@@ -32,18 +37,27 @@ final class UnreadableChange extends IOException {
         return e;
     }
 
-    /** Returns whether an excerpt has left the change out, which is no damage. */
+    /**
+     * Returns whether the change was left out on purpose, so that the files are not damaged. When
+     * its disk was full, release 1.2.0 kept only those old changes that later ones needed.
+     */
     boolean isLeftOut() {
         return leftOut;
     }
 
-    /** Notes the revision that borrows from the change, and returns this exception. */
+    /**
+     * Records that the change was being read because a later change, at {@code revision}, refers to
+     * it for its old value. Returns this exception.
+     */
     UnreadableChange neededBy(long revision) {
         borrower = revision;
         return this;
     }
 
-    /** Returns the revision that needed the change as its lender, or -1. */
+    /**
+     * Returns the revision of the later change that needed this one for its old value, or -1 if
+     * this change was read for its own sake.
+     */
     long borrower() {
         return borrower;
     }

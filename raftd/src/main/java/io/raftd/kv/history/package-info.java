@@ -1,5 +1,48 @@
 /**
- * The recent changes to the keys, for watches and for reads at an old revision.
+ * Keeps the recent changes to the keys, so that a client can watch keys from a past revision, or
+ * read them as they were then.
+ *
+ * <p>A <i>change</i> is one put or deletion of one key, with the key's <i>cell</i> (its value and
+ * metadata) before and after. A transaction makes all of its changes in one <i>revision</i>. The
+ * <i>history</i> is the sequence of changes. Each node encodes it as one long run of bytes in
+ * files, and the <i>position</i> of a change is its offset in that run. Positions differ from node
+ * to node. Consecutive changes are grouped into <i>chunks</i>, which are written, read and dropped
+ * together.
+ *
+ * <p>Each key stores the position of its last change, and each change stores the position of the
+ * key's previous one, so the changes of a key form a <i>chain</i>. A deleted key leaves a
+ * <i>tombstone</i>, which holds that position in its place.
+ *
+ * <p>From feature level 5 on, a change does not repeat its old value if the key's previous change
+ * is near. It <i>borrows</i> the value, and the previous change is its <i>lender</i>. Losing a
+ * chunk therefore also loses the changes that borrow from it. The <i>allowance</i> is the disk
+ * space for the changes that readers may ask for. The <i>capacity</i> is the space for those
+ * changes and their older lenders together.
+ *
+ * <p>For example, suppose that only one key is written:
+ *
+ * <pre>
+ *   position  revision  change           old value          previous change
+ *   1000      10        put k = "red"    none               none
+ *   1050      11        put k = "blue"   "red", borrowed    1000
+ *   1100      12        delete k         "blue", borrowed   1050
+ * </pre>
+ *
+ * <p>To read the key at revision 10, a reader follows the chain from the tombstone to position
+ * 1100, and on to position 1050. That is the first change after revision 10, so its old value is
+ * the answer. The change borrows that value, so the reader fetches "red" from position 1000. If the
+ * cluster now drops the revisions before 11, the change at position 1000 stays in the files, but
+ * only as a lender.
+ *
+ * <p>Below feature level 4, the history is replicated state: a snapshot contains the changes, and a
+ * <i>ledger</i> of their sizes tells all replicas which ones to drop. From the leader's first
+ * <i>trim</i> command on, the replicas agree only on the oldest revision. A snapshot then leaves
+ * the changes in the files, and records with a <i>mark</i> where they end. A node that loses the
+ * files, or lacks disk space, merely has a shorter history than the others.
+ *
+ * <p>The event loop never touches a file. A reader that needs one gives up its turn with
+ * {@link io.raftd.capacity.work.Quota#await}, and tries again when another thread has read the
+ * data.
  *
  * <pre>
  *   History            which revisions the cluster keeps, and which this node has
@@ -13,18 +56,6 @@
  *   OldValues      finds what keys were at a revision, with a ChainSearch
  *   HistoryLoader  rebuilds all this for a snapshot
  * </pre>
- *
- * From feature level 5 on, a change <i>borrows</i> its old value from the key's previous change if
- * that is near ({@link io.raftd.kv.history.ChangeFormat}). So some chunks stay only as lenders, and
- * losing a chunk also costs the changes that borrow from it.
- *
- * <p>The <i>allowance</i> is the disk space for the changes that readers may ask for. The
- * <i>capacity</i> also covers their lenders.
- *
- * <p>No replicated state depends on the files. A node that loses them, or lacks the room, only has
- * a shorter history than the others. The event loop never touches a file: a reader that needs one
- * ends its slice with {@link io.raftd.capacity.work.Quota#await}, and tries again when the data is
- * there.
  */
 @NullMarked
 package io.raftd.kv.history;
