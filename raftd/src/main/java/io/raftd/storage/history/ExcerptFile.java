@@ -12,14 +12,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads an excerpt, which only release 1.2.0 wrote. When its disk was full, it kept just the
- * borrowed values of the history before the position {@code end}, in a file of this format:
+ * Reads an <i>excerpt</i>: a file with selected pieces of the history of changes, all from before
+ * the position (byte offset) {@code end}. Only release 1.2.0 wrote excerpts. When its disk was
+ * full, it deleted the oldest history, and kept just the pieces to which later changes refer for
+ * their old values. Sizes are in bytes:
  *
  * <pre>
  *   excerpt = count(4) entry... bytes
  *   entry   = position(8) offset(4) length(4)      by falling position
  * </pre>
  *
+ * <p>Each entry gives a piece's position in the history, and its offset and length in this file.
  * The file has no checksum, because each change has one.
  */
 record ExcerptFile(long end) {
@@ -35,7 +38,8 @@ record ExcerptFile(long end) {
     }
 
     /**
-     * Returns the last complete excerpt that ends within a range of positions, or {@link #NONE}.
+     * Returns the excerpt with the highest end between the positions {@code from} and {@code to},
+     * or {@link #NONE}. Temporary files, which were never completed, do not count.
      */
     static ExcerptFile last(DataFiles files, long from, long to) throws IOException {
         long end = names(files).stream()
@@ -61,19 +65,28 @@ record ExcerptFile(long end) {
                 .toList();
     }
 
-    /** Fills a buffer up to the excerpt's end, and returns the number of bytes. */
+    /**
+     * Reads the history from a position into a buffer, but not beyond the excerpt's end. Returns
+     * the number of bytes read.
+     */
     int read(DataFiles files, long position, ByteBuffer into) throws IOException {
         int length = (int) Math.min(into.remaining(), end - position);
         fill(files, position, into.slice(into.position(), length));
         return length;
     }
 
-    /** Returns the position of the first piece, of which there must be one. */
+    /**
+     * Returns the position in the history of the excerpt's oldest piece. The excerpt must have at
+     * least one piece.
+     */
     long start(DataFiles files) throws IOException {
         return piece(files, count(files) - 1).position;
     }
 
-    /** Fills the whole of a buffer with the history from a position on. */
+    /**
+     * Fills the whole buffer with the history from a position on. Bytes that no piece covers are
+     * set to the pattern {@link HistoryFiles#LEFT_OUT}.
+     */
     private void fill(DataFiles files, long position, ByteBuffer into) throws IOException {
         int beyond = 0;
         for (int high = count(files); beyond < high; ) {

@@ -23,7 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Implements {@link HistoryFiles} with files of equal length.
+ * Stores the history of changes, which is one long run of bytes, in files of equal length. A
+ * <i>position</i> is an offset in that run. Each snapshot leaves a <i>mark</i>, a file that records
+ * where the history ended when the snapshot was taken. The directory has three kinds of files:
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
@@ -32,12 +34,14 @@ import java.util.regex.Pattern;
  *                                   the file is empty, or holds the index of that history
  * </pre>
  *
- * Each call opens the files that it needs, so no thread keeps a deleted file's space in use.
+ * <p>Each call opens the files that it needs and closes them again, so no thread keeps a deleted
+ * file's space in use.
  */
 public final class HistoryDirectory implements HistoryFiles {
     /**
-     * How much of its history goes with a snapshot. Up to 32 MiB of that only lend old values. More
-     * would delay the receiver's catch-up.
+     * How many of the newest bytes of its history a leader sends along with a snapshot, at most.
+     * More would delay the follower's catch-up. The oldest 32 MiB of them may serve only to supply
+     * the old values of later changes.
      */
     public static final int TAIL_BYTES = 96 << 20;
 
@@ -45,7 +49,10 @@ public final class HistoryDirectory implements HistoryFiles {
     private static final Pattern FILE = Pattern.compile("0([0-7]\\d{18})\\.history");
     private static final Pattern MARK = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.mark");
 
-    /** The JDK copies each write and read through a direct buffer of its size, and keeps that. */
+    /**
+     * The most bytes to read or write in one call. The JDK copies each read and write through a
+     * direct buffer of the same size, and keeps that buffer, so larger calls would waste memory.
+     */
     private static final int STEP = 256 << 10;
 
     private final DataFiles directory;
@@ -57,7 +64,10 @@ public final class HistoryDirectory implements HistoryFiles {
     private Executor flusher = job -> {};
     private DiskRoom room = new DiskRoom(0);
 
-    /** Where the node's own history ends. */
+    /**
+     * The position at which this node's own history ends. A history that is being received with a
+     * snapshot does not count.
+     */
     private volatile long written;
 
     private volatile long deleted;
@@ -75,22 +85,28 @@ public final class HistoryDirectory implements HistoryFiles {
         this(directory, DiskPlan.HISTORY_FILE_BYTES);
     }
 
-    /** Uses files of another length, so that a short simulation fills many. */
+    /**
+     * Uses files of {@code fileBytes} each instead of the usual 8 MiB, so that a short simulation
+     * fills many of them.
+     */
     public HistoryDirectory(DataFiles directory, int fileBytes) {
         this.directory = directory;
         this.fileBytes = fileBytes;
     }
 
-    /** Sets who is told of failures that a snapshot must outlive, and returns this directory. */
+    /**
+     * Sets the listener for failures that are only reported as warnings, because they must not make
+     * a snapshot fail. Returns this directory.
+     */
     public HistoryDirectory warning(Consumer<String> listener) {
         warnings = listener;
         return this;
     }
 
     /**
-     * Has each complete file fsynced on a thread for which nobody waits, and returns this
-     * directory. Otherwise a mark would write all of them in one burst, and hold up the fsyncs of
-     * the log.
+     * Sets a background thread that fsyncs each file as soon as it is full, and returns this
+     * directory. Without it, the next snapshot would fsync all those files in one burst, and hold
+     * up the fsyncs of the Raft log.
      */
     public HistoryDirectory flushingOn(Executor thread) {
         flusher = thread;
@@ -119,7 +135,10 @@ public final class HistoryDirectory implements HistoryFiles {
         return written;
     }
 
-    /** Leaves the log its room. Call this before the first write. */
+    /**
+     * Makes all writes go through the Raft log's account of the free disk space, so that the
+     * history never takes space that the log needs. Call this before the first write.
+     */
     public void yieldTo(DiskRoom log) {
         room = log;
     }
@@ -155,7 +174,10 @@ public final class HistoryDirectory implements HistoryFiles {
                 name -> new Mark(Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));
     }
 
-    /** Returns where the history of a snapshot ends, or 0 if it has none. */
+    /**
+     * Returns the position at which the history ended at the snapshot with this log index, or 0 if
+     * that snapshot has no mark.
+     */
     private long endOf(long index) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             return endOf(files, index);
@@ -170,7 +192,10 @@ public final class HistoryDirectory implements HistoryFiles {
                 .orElse(0);
     }
 
-    /** Returns the next bytes of a buffer, as far as one call for one file takes them. */
+    /**
+     * Returns the part of a buffer that the next read or write at a position can handle: at most
+     * {@link #STEP} bytes, and none beyond the end of that position's file.
+     */
     private ByteBuffer step(long position, ByteBuffer bytes) {
         int inFile = (int) (fileBytes - position % fileBytes);
         return bytes.slice(bytes.position(), Math.min(Math.min(STEP, inFile), bytes.remaining()));
@@ -306,8 +331,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * {@inheritDoc} What follows the mark in its own file stays until the log's entries overwrite
-     * it. Nothing reads it meanwhile.
+     * {@inheritDoc}
+     *
+     * <p>The file in which the marked history ends is not truncated. Its later bytes stay until the
+     * node applies the log again and overwrites them, and nothing reads them meanwhile.
      */
     @Override
     public Extent rewind(long index) throws IOException {
@@ -317,7 +344,9 @@ public final class HistoryDirectory implements HistoryFiles {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
             deleteMarks(marked -> marked != index);
-            // Beside a received history, the node's old one would look like its start, with a hole.
+            // Delete the files after the mark, and also those far before it. If the marked history
+            // came from the leader, the latter are this node's previous history, and would look
+            // like the start of the new one, followed by a hole.
             deleteFiles(start -> start >= end || start < end - GAP);
             excerpt = ExcerptFile.last(files, end - GAP, end);
             deleteExcerpts(other -> other != excerpt.end());
@@ -348,7 +377,10 @@ public final class HistoryDirectory implements HistoryFiles {
                 usable(Math.max(0, plan.historyCapacity() - indexBytes)));
     }
 
-    /** Returns whether a received history may grow to a size, beside the node's own. */
+    /**
+     * Returns whether the disk has space for {@code bytes} of a history that is being received with
+     * a snapshot, while this node's own history still exists.
+     */
     boolean hasRoomFor(long bytes) throws IOException {
         DiskPlan plan = room.survey().refresh(directory);
         boolean roomy = plan.freeBytes() > plan.spareBytes() + fileBytes;
@@ -356,7 +388,11 @@ public final class HistoryDirectory implements HistoryFiles {
         return bytes <= usable(plan.historyLimit()) + lenders;
     }
 
-    /** The oldest file stays until its last change is dropped. */
+    /**
+     * Returns how many bytes of changes can be kept within a limit on disk space. That is one file
+     * less, because the oldest file stays until its last change is dropped, but at least half of
+     * the limit.
+     */
     private long usable(long limit) {
         return Math.max(limit / 2, limit - fileBytes);
     }
@@ -394,7 +430,10 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    /** See {@link SnapshotStore#historyBytes}. */
+    /**
+     * Returns about how many bytes of the history go along with the snapshot at a log index. It
+     * implements {@link io.raftd.node.port.SnapshotStore#historyBytes}.
+     */
     public long tailBytes(long index) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
@@ -402,7 +441,12 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    /** See {@link SnapshotStore#readHistory}. A part comes from a single file. */
+    /**
+     * Reads the next part of the history that goes along with the snapshot at a log index. Parts
+     * are sent newest first, so this one ends {@code back} bytes before the snapshot's mark. It has
+     * at most {@code maxBytes}, all from one file, and is empty if nothing is left to send. This
+     * implements {@link io.raftd.node.port.SnapshotStore#readHistory}.
+     */
     public byte[] send(long index, long back, int maxBytes) throws IOException {
         long end = endOf(index) - back;
         long length = Math.min(Math.min(STEP, maxBytes), tailBytes(index) - back);
@@ -418,7 +462,7 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    /** Returns where the history with this end starts. */
+    /** Returns the position of the oldest stored byte of the history that ends at {@code end}. */
     private long startOf(DataFiles files, long end) throws IOException {
         ExcerptFile older = excerpt;
         if (older.end() == 0) {
@@ -432,7 +476,10 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
-    /** Deletes what belongs only to snapshots before the given index. */
+    /**
+     * Deletes the marks of the snapshots before a log index, and any history that was received for
+     * such a snapshot but never used.
+     */
     public void retainFrom(long index) {
         try {
             deleteMarks(marked -> marked < index);

@@ -6,22 +6,42 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the history that arrives with a snapshot, beside the node's own. */
+/**
+ * Stores the history of changes that a leader sends along with a snapshot. The parts arrive newest
+ * first. They are written at positions (byte offsets) far beyond the end of this node's own
+ * history, which therefore stays usable until the snapshot is installed.
+ */
 public final class HistoryReceiver {
-    /** A received history lies between one and two such distances behind the node's own. */
+    /**
+     * The least distance in bytes between the end of this node's own history and a received one.
+     * The received history ends about twice this distance after the node's own, so the two never
+     * overlap.
+     */
     static final long GAP = 1L << 38;
 
     private final HistoryDirectory directory;
     private @Nullable Received received;
 
-    /** A history that has come with a snapshot, and is not in use yet. It grows downwards. */
+    /**
+     * The positions of the history that has arrived so far for the snapshot at log index
+     * {@code index}. Because the newest part comes first, {@code end} is fixed and {@code start}
+     * falls with each part.
+     */
     private record Received(long index, long start, long end) {}
 
     HistoryReceiver(HistoryDirectory directory) {
         this.directory = directory;
     }
 
-    /** See {@link SnapshotStore#stageHistory}. A leader of 1.1.0 offers more than the tail. */
+    /**
+     * Stores one part of the history for the snapshot at a log index. The part ends {@code back}
+     * bytes before the end of that history, and a {@code back} of 0 starts a new transfer. This
+     * implements {@link io.raftd.node.port.SnapshotStore#stageHistory}.
+     *
+     * <p>Returns false if the sender should stop, for example because the disk has no space, or
+     * because the total would exceed {@link HistoryDirectory#TAIL_BYTES}. A leader of release 1.1.0
+     * offers more than that.
+     */
     public boolean receive(long index, long back, byte[] bytes) {
         try {
             return storeReceived(index, back, bytes);
@@ -65,7 +85,10 @@ public final class HistoryReceiver {
         return true;
     }
 
-    /** Makes what was received for the snapshot at an index durable, as its history. */
+    /**
+     * Fsyncs the history that was received for the snapshot at a log index, and records where it
+     * ends, so that the node uses it when it loads that snapshot. A failure only causes a warning.
+     */
     public void markReceived(long index) {
         try {
             if (received != null && received.index == index) {
