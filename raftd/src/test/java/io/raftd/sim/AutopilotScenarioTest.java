@@ -246,7 +246,7 @@ class AutopilotScenarioTest {
 
     @Test
     @Case("S57/admission")
-    void bothTheNodeAndTheLeaderMustHaveIt() {
+    void admissionNeedsTheAutopilotOnBothTheNodeAndTheLeader() {
         spare.commandLine().autopilot(false);
         spare.start();
         world.run(MINUTE);

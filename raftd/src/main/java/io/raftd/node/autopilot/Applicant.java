@@ -6,11 +6,14 @@ import io.raftd.raft.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that applies to this member, and what this member has seen of it.
+ * A node that asks this member for the autopilot's help, for example to be admitted to the cluster,
+ * and what this member has observed of that node.
  *
- * @param rival another process with the same node id that answers now, or null
- * @param aloneMs for how long it has applied without a rival
- * @param steadyMs for how long it has kept up with this leader
+ * @param application the node's latest request
+ * @param rival another running process with the same node id, or null if none is known
+ * @param aloneMs for how long the node has been applying without a rival
+ * @param steadyMs for how long the node has kept up with this member's log without a break. It is 0
+ *     unless this member is the leader.
  */
 record Applicant(Application application, @Nullable Member rival, long aloneMs, long steadyMs) {
     Member node() {

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Keeps the nodes that apply to this member, and watches for other processes with their ids. */
+/**
+ * Tracks the <i>applicants</i>: the nodes that have recently asked this member for the autopilot's
+ * help, for example to be admitted to the cluster. For each of them, it watches for a <i>rival</i>,
+ * which is another running process with the same node id.
+ */
 final class Applicants {
     private final Recent<Member, Application> applications = new Recent<>();
     private final Recent<ReplicaId, List<Member>> peersConnections = new Recent<>();
@@ -27,10 +31,12 @@ final class Applicants {
     }
 
     /**
-     * Lets one tick pass. A process answers if it applies, or if any member is connected to it.
+     * Updates each applicant's rival and timers for one tick of {@link Discovery#TICK_MS}. A
+     * process counts as running if it has recently sent an application, or if any member is
+     * connected to it.
      *
-     * @param own this node and its connections
-     * @param fit whether a member keeps up with this node as its leader
+     * @param own this node and the peers that it is connected to
+     * @param fit tests whether this node is the leader and the given member keeps up with it
      */
     void tick(List<Member> own, Configuration members, Predicate<ReplicaId> fit) {
         applications.tick();
@@ -60,7 +66,10 @@ final class Applicants {
         known = next;
     }
 
-    /** Returns the applicants as of the last tick, in the order in which they came. */
+    /**
+     * Returns the applicants as of the last {@link #tick}, in the order in which they first
+     * applied.
+     */
     Collection<Applicant> all() {
         return known.values();
     }

@@ -25,8 +25,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The autopilot of a member. Every member answers applications and follows peers that have moved,
- * and the leader takes the steps that the {@link Rules} call for.
+ * Changes the cluster's members without an operator. A node that wants to be admitted, has moved to
+ * another address or has damaged files is an <i>applicant</i>: it keeps sending an
+ * {@link Application} to the members.
+ *
+ * <p>Every member runs this class. It answers each application with a {@link Referral}, which lists
+ * the addresses of the cluster, and it connects to peers that have moved. On the leader, it also
+ * asks the {@link Rules} for each applicant's next step, and submits the resulting membership
+ * changes one at a time.
  */
 public final class Autopilot {
     private final UUID cluster;
@@ -37,17 +43,27 @@ public final class Autopilot {
     private final Consumer<Event> events;
     private final Applicants applicants = new Applicants();
 
-    /** The peers to which this node connects at another address than the stored one. */
+    /**
+     * The peers that have moved, and to which this node therefore connects at another address than
+     * the configuration has.
+     */
     private final Set<Member> followed = new LinkedHashSet<>();
 
-    /** The damaged members whose repair this leader has counted. */
+    /**
+     * The members with damaged files that this leader permits to set those files aside and fetch
+     * the data again. A member gets that permission once its repair is counted in a committed
+     * configuration.
+     */
     private final Set<ReplicaId> mayRebuild = new HashSet<>();
 
     private final boolean on;
     private List<Task> tasks = List.of();
     private boolean submitting;
 
-    /** Unless it is {@code on}, it only tells applicants where the leader is. */
+    /**
+     * Creates the autopilot of a member. If {@code on} is false, the member still answers
+     * applications, so that applicants can find the leader, but it does nothing else for them.
+     */
     public Autopilot(
             boolean on,
             UUID cluster,
@@ -90,7 +106,10 @@ public final class Autopilot {
         applicants.reported(peer, connections);
     }
 
-    /** Returns the leader's tasks as of the last tick. */
+    /**
+     * Returns the next step for each applicant as decided in the last {@link #tick}, or an empty
+     * list if this node is not the leader.
+     */
     public List<Task> tasks() {
         return leads() ? tasks : List.of();
     }
@@ -133,7 +152,11 @@ public final class Autopilot {
                 .orElse("");
     }
 
-    /** Lets one tick pass. Only a node that has the autopilot calls this. */
+    /**
+     * Does the periodic work: sends this node's own application if it needs to, updates what is
+     * known of the applicants, and on the leader starts the next membership change. It is called
+     * twice a second, and only if the autopilot is on.
+     */
     public void tick(Discovery discovery) {
         List<Member> connected = new ArrayList<>(transport.connections());
         connected.add(self);
@@ -141,7 +164,8 @@ public final class Autopilot {
         applicants.tick(
                 connected, raft.configuration(), replica -> leads() && leadership.isFit(replica));
         follow();
-        // A permit ends when the node connects with its new log, or stops asking.
+        // The permission to rebuild ends when this node stops leading, when the member connects
+        // again with its new log, or when it stops applying.
         mayRebuild.removeIf(replica -> !leads()
                 || connected.stream().anyMatch(m -> m.replica().equals(replica))
                 || applicants.all().stream().noneMatch(a -> a.node().replica().equals(replica)));
@@ -164,7 +188,9 @@ public final class Autopilot {
             applicants.add(own);
         }
         if (leads()) {
-            // A damaged node or a wiped founder may know no address of the cluster.
+            // Call the members that are not connected. A node with damaged files, or an initial
+            // member whose disk was wiped, may know no address of the cluster, and learns one from
+            // this call.
             discovery.send(
                     own,
                     c.members().stream()
@@ -184,7 +210,12 @@ public final class Autopilot {
         }
     }
 
-    /** Connects to members at their new addresses, so that even those can elect a leader. */
+    /**
+     * Connects to members that apply from another address than the configuration has, once no other
+     * process with their node id has been seen for {@link Rules#SILENCE_MS}. Every member does this
+     * by itself, so that a cluster whose nodes have all moved can elect a leader, which then stores
+     * the new addresses.
+     */
     private void follow() {
         Set<Member> moved = new LinkedHashSet<>();
         for (Applicant applicant : applicants.all()) {
@@ -262,7 +293,11 @@ public final class Autopilot {
                 raft.term(), node.replica().node(), action.word(), reason));
     }
 
-    /** Records a step. One that was refused is decided anew at the next tick. */
+    /**
+     * Receives the result of a submitted membership change, and records an event if the change was
+     * made or may have been. A refused change is not retried here, because the next tick decides
+     * again what to do.
+     */
     private final class Outcome implements Reply<MembershipOutcome> {
         private final Task task;
 

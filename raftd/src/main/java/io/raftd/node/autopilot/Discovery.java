@@ -17,8 +17,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a node's cluster, and applies to its members. It starts from the addresses on the command
- * line, and adds those that members name or call from.
+ * Finds the members of a node's cluster, and sends them the node's {@link Application}, in which it
+ * asks for the autopilot's help, for example to be admitted. A member answers with a
+ * {@link Referral}, which lists further addresses and says what has become of the application.
+ *
+ * <p>The search starts from the addresses on the command line. It adds the addresses that referrals
+ * list, and those from which members call this node. Learned addresses and referrals are forgotten
+ * after a few seconds unless they are repeated.
  */
 public final class Discovery {
     static final long TICK_MS = 500;
@@ -44,7 +49,13 @@ public final class Discovery {
         tickAt = now;
     }
 
-    /** {@code cluster} is that of this node's data, or null if it has none. */
+    /**
+     * Learns addresses from a referral, or from a member's own application. Messages from other
+     * clusters are ignored.
+     *
+     * @param cluster the id of the cluster that this node's data belongs to, or null if the node
+     *     has no data and so accepts any cluster
+     */
     public void receive(BootstrapMessage message, @Nullable UUID cluster) {
         if (message instanceof Referral r
                 && r.to().equals(self.replica())
@@ -58,7 +69,11 @@ public final class Discovery {
         }
     }
 
-    /** Returns whether a tick has passed. If so, the caller applies if it needs something. */
+    /**
+     * Returns true at most once per {@link #TICK_MS}, and then also ages the learned addresses and
+     * referrals. On true, the caller should send its applications again if it still needs help.
+     * {@code now} is in ns.
+     */
     public boolean tick(long now) {
         if (now - tickAt < 0) {
             return false;
@@ -87,7 +102,11 @@ public final class Discovery {
                 .forEach(address -> transport.send(address, application));
     }
 
-    /** While two clusters answer, it confirms to neither that it hears them, so none admits it. */
+    /**
+     * Returns this node's application. It lists the members whose referrals have arrived, which
+     * proves to them that they can reach this node. If members of more than one cluster answer, the
+     * list is left empty, so that none of those clusters admits the node.
+     */
     Application application(@Nullable UUID cluster, Condition condition) {
         List<ReplicaId> heard = clusters().size() > 1
                 ? List.of()
@@ -103,12 +122,18 @@ public final class Discovery {
                 .toList();
     }
 
-    /** Returns whether the leader lets this node set its damaged files aside. */
+    /**
+     * Returns whether the leader has permitted this node to set its damaged files aside and fetch
+     * the data again.
+     */
     public boolean mayRebuild() {
         return referrals.values().stream().anyMatch(Referral::rebuild);
     }
 
-    /** Returns what the members say of this node's application, or null if they say nothing. */
+    /**
+     * Returns a message for the operator about the state of this node's application, preferably the
+     * leader's. Returns null if no member has sent one.
+     */
     public @Nullable String status() {
         if (clusters().size() > 1) {
             return "the clusters " + Phrases.and(clusters())

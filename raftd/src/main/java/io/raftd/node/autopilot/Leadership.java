@@ -8,29 +8,44 @@ import io.raftd.raft.model.ReplicaId;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the autopilot needs of the node that it runs on, while that node leads. */
+/**
+ * The functions of the local node that the autopilot uses to change the cluster's members while
+ * that node is the leader.
+ */
 public interface Leadership {
     /**
-     * Why the planner refuses a change.
+     * The reason why the leader's safety checks refuse a membership change.
      *
-     * @param passing whether it would be allowed if all members were fit
+     * @param passing whether the objection is temporary: the change would be allowed if all members
+     *     were reachable and kept up with the log
      */
     record Objection(String problem, boolean passing) {}
 
-    /** Returns whether this node has applied an entry of its term, so that it knows the state. */
+    /**
+     * Returns whether this leader has applied an entry of its own term. Only then is its state
+     * known to include everything that earlier leaders have committed.
+     */
     boolean isEstablished();
 
     boolean isFit(ReplicaId member);
 
     Capacity capacity();
 
-    /** Returns the highest feature level that the cluster has, or would rise to by itself. */
+    /**
+     * Returns the highest feature level that the autopilot may use: the cluster's current level, or
+     * a higher one that the leader may raise it to without an operator.
+     */
     int usableLevel();
 
-    /** Plans a change without making it. Returns null if it is allowed. */
+    /**
+     * Runs the safety checks for a change without making it. Returns null if the change is allowed.
+     */
     @Nullable
     Objection check(MembershipChange change);
 
-    /** Submits a change as an operator's request, without force, for the current configuration. */
+    /**
+     * Submits a change in the same way as an operator's request without {@code --force}. The change
+     * is refused if the configuration is no longer the one that was current at this call.
+     */
     void submit(MembershipChange change, Reply<MembershipOutcome> reply);
 }

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A map that forgets an entry a few seconds after it was last put. It keeps the order of arrival.
+ * A map that forgets an entry once {@link #tick} has been called more than {@link #TICKS} times
+ * since the entry was last put, which takes about three seconds. It keeps the order in which the
+ * keys first arrived, and ignores new keys while it is full.
  */
 final class Recent<K, V> {
     private static final int TICKS = 6;

@@ -22,12 +22,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the leader does for an applicant. The planner then checks each change, as it checks
- * an operator's. No rule looks at a member that is merely down, because that one does not apply.
+ * Decides what the leader does next for an <i>applicant</i>, a node that asks for the autopilot's
+ * help. The leader may admit the node as a learner, make it a voter, store its new address, or let
+ * it rebuild its damaged files. Each resulting change must still pass the same safety checks as an
+ * operator's request. A member that is merely down sends no application, so these rules never
+ * remove it for that.
+ *
+ * <p>A <i>rival</i> is another running process with the applicant's node id. The methods that test
+ * one precondition return null if it holds, and otherwise a task that says why the step must wait.
  *
  * @param configuration a committed configuration that is not joint
  * @param nowMs the cluster time
- * @param connected the leader and its connections
+ * @param connected the leader and the peers that it is connected to
  * @param claimed whether another cluster counts the leader as its member
  */
 record Rules(
@@ -37,13 +43,19 @@ record Rules(
         Capacity capacity,
         List<Member> connected,
         boolean claimed) {
-    /** How long a process must be silent before another takes its place. */
+    /**
+     * For how long no rival may have been seen before an applicant takes over a member's place or
+     * changes its address.
+     */
     static final long SILENCE_MS = 10_000;
 
-    /** How long a new node must keep up before it votes. */
+    /** For how long a new learner must keep up with the leader's log before it becomes a voter. */
     static final long STEADY_MS = 10_000;
 
-    /** Returns null if the applicant needs nothing of the autopilot. */
+    /**
+     * Returns the next step for an applicant, which may have to wait or be blocked. Returns null if
+     * there is nothing to do for it.
+     */
     @Nullable
     Task next(Applicant applicant) {
         Condition condition = applicant.application().condition();
@@ -53,13 +65,15 @@ record Rules(
                     ? admit(applicant)
                     : null;
         }
-        // A node that the leader reaches at its stored address merely has a second name.
+        // A node may apply from another address while it has a leader and still answers at its
+        // stored address. It has not moved then, but merely has two addresses.
         boolean hasAlias = condition == Condition.LED && member.equals(applicant.rival());
         if (!member.equals(applicant.node()) && !hasAlias) {
             return move(applicant, member);
         }
         if (condition == Condition.DAMAGED) {
-            // The last application outlasts the damage by a few seconds.
+            // If the member is connected again, it has been repaired. Its last application is
+            // remembered for a few more seconds, and must not start a second repair.
             return connected.contains(member) ? null : rebuild(applicant);
         }
         return group().staging().contains(member.replica()) ? promote(applicant) : null;
@@ -157,7 +171,12 @@ record Rules(
                         new CountRepair(group().repairsOf(applicant.id()).another(nowMs))));
     }
 
-    /** A cluster of one may be a member of another that has lost its disk. That must not grow. */
+    /**
+     * Keeps a second cluster from growing by accident. If an initial member loses its disk and
+     * restarts, it may create a new cluster of one, while its old cluster still exists. So a leader
+     * admits nobody while another cluster claims it as a member. A leader that is the only member
+     * also waits for {@link #SILENCE_MS}, to give the old cluster time to call.
+     */
     private @Nullable Task secondCluster(Task task, Applicant applicant) {
         if (claimed) {
             return claim(task);
@@ -201,7 +220,11 @@ record Rules(
                         SILENCE_MS - applicant.aloneMs());
     }
 
-    /** Replies reach a leader only at an address that works, so it need not prove its own. */
+    /**
+     * Blocks the task until the applicant confirms that it has received an answer from the leader,
+     * which proves that the applicant's address works. If the applicant is the leader itself, no
+     * proof is needed: it could not lead if its followers' replies did not reach it.
+     */
     private @Nullable Task unreached(Task task, Applicant applicant) {
         return applicant.node().replica().equals(leader)
                         || applicant.application().heard().contains(leader)

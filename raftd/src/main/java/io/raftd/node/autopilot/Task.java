@@ -8,11 +8,13 @@ import io.raftd.raft.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The autopilot's next step for one node.
+ * The autopilot's next step for one node, such as adding it as a learner, and whether that step can
+ * be taken now.
  *
- * @param reason why it takes the step, or why it does not. The text does not change with time.
- * @param waitMs how long the step must still wait for time alone
- * @param change what the leader submits, or null unless the state is ACTING
+ * @param reason why the leader takes the step, or why it does not yet. The text contains no
+ *     countdown, so it stays the same while the task waits.
+ * @param waitMs the time left until a required waiting period ends, or 0 if there is none
+ * @param change the membership change that the leader submits, or null unless the state is ACTING
  */
 public record Task(
         Member node,
@@ -37,7 +39,10 @@ public record Task(
         return new Task(node, action, TaskState.BLOCKED, why, 0, null);
     }
 
-    /** Returns a task that is not decided yet. */
+    /**
+     * Returns a task whose state and reason are placeholders. Complete it with {@link #acting},
+     * {@link #waiting}, {@link #heldBack} or {@link #blocked}.
+     */
     static Task of(Member node, AutopilotAction action) {
         return new Task(node, action, TaskState.WAITING, "", 0, null);
     }

@@ -120,7 +120,7 @@ class RivalsTest {
     }
 
     @Test
-    void secondNameOfAMemberIsNoMove() {
+    void memberWithASecondAddressIsNotMoved() {
         assertThat(tick(COPY, Condition.LED, Sign.OWN_CONNECTION)).isNull();
     }
 
