@@ -1,24 +1,40 @@
 package io.raftd.capacity;
 
 /**
- * Divides a node's memory. The shares of the heap add up to the heap, so all can be full at once.
+ * Divides a node's heap into <i>shares</i>, one for each use. The shares add up to the heap, so all
+ * of them can be full at once.
  *
- * <p>Only a restore makes the store outgrow its share, because it holds the old and the new keys at
- * once. The shares of connections, requests, answers and sorts then shrink by as much.
+ * <p>The <i>store</i> has the largest share. It holds the <i>state</i> (all keys, values, leases
+ * and sessions) and <i>old data</i>: what has been overwritten or deleted, but is still needed by a
+ * snapshot or a read in progress.
  *
- * @param heap the size of the heap. The JVM allows as much direct memory again.
- * @param stored the size of the state, and of a restore in progress when it is complete
+ * <p>Only a restore from a backup makes the store outgrow its share, because it holds the old and
+ * the new keys at once. The shares of connections, requests, answers and sorts then shrink by as
+ * much.
+ *
+ * @param heap the size of the heap in bytes. The JVM allows the same amount of direct memory in
+ *     addition.
+ * @param stored the size of the state, plus the final size of the keys of a restore in progress
  */
 public record MemoryPlan(long heap, long stored) {
     private static final long MIB = 1 << 20;
 
-    /** The part of the heap that the limit of the state leaves out of account. */
+    /**
+     * The bytes that {@link #state} subtracts from the heap before it takes its fraction. They
+     * cover the fixed needs of the program, which matter in a small heap.
+     */
     private static final long SET_ASIDE = 24 * MIB;
 
-    /** The entries that a leader sends to a follower ahead of its acknowledgements. */
+    /**
+     * How many bytes of log entries a leader may have sent to one follower without an
+     * acknowledgement.
+     */
     public static final int WINDOW = 8 << 20;
 
-    /** The heap of an idle connection for gRPC, which takes the most. */
+    /**
+     * The heap that an idle connection without TLS takes. The figure is for gRPC, the protocol that
+     * needs the most.
+     */
     private static final int PLAIN_CONNECTION_BYTES = 5 << 10;
 
     private static final int TLS_CONNECTION_BYTES = 12 << 10;
@@ -35,45 +51,54 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the share of the program's own objects, of unused room in pages, and of the
-     * collector.
+     * Returns the share that covers overhead: the program's own objects, the unused space in the
+     * store's pages of keys, and the free space that the garbage collector needs.
      */
     public long runtime() {
         return 10 * MIB + heap / 16;
     }
 
-    /** Returns the default and the highest limit of the state. */
+    /**
+     * Returns the limit for the size of the state. It is both the default and the highest value of
+     * {@code --max-state}.
+     */
     public long state() {
         return Math.max(heap / 16, (heap - SET_ASIDE) / 8 * 3);
     }
 
-    /** Returns the size from which a state cannot fit, even if nothing else needs the heap. */
+    /**
+     * Returns the size beyond which a state cannot fit into the heap, even with no clients and no
+     * old data.
+     */
     public long ceiling() {
         return Math.max(state() / 4 * 9, heap - runtime() - log());
     }
 
-    /** Returns the limit of the commands that wait for their commit. */
+    /** Returns how many bytes of proposed commands may wait to be committed. */
     public long pendingWrites() {
         return Math.min(32 * MIB, heap / 24);
     }
 
     /**
-     * Returns the limit of the entries that stay in the heap after they are durable and applied.
+     * Returns how many bytes of log entries stay cached in the heap after they have been fsynced
+     * and applied.
      */
     public int logCache() {
         return (int) Math.min(4 * MIB, heap / 64);
     }
 
     /**
-     * Returns the share of the log. A pending command is there twice, as itself and as an entry.
+     * Returns the share of the Raft log: its cache and the pending writes. A pending write counts
+     * twice, because the heap has it both as a command and as an encoded log entry.
      */
     public long log() {
         return logCache() + Math.max(WINDOW, 2 * pendingWrites());
     }
 
     /**
-     * Returns the size of each of the history's buffers: the newest changes, those read from the
-     * files, and the pages that watches share.
+     * Returns the size of each of the three buffers for the history of changes to keys. They hold
+     * the newest changes, the changes that were read back from disk, and the batches of events that
+     * watchers of the same keys share.
      */
     public long historyBuffer() {
         return Math.min(4 * MIB, heap / 128);
@@ -83,7 +108,9 @@ public record MemoryPlan(long heap, long stored) {
         return heap / 16;
     }
 
-    /** Returns the share of the client connections themselves. */
+    /**
+     * Returns the share for the open client connections, not counting their requests and answers.
+     */
     public long connections() {
         return granted(wantedConnections());
     }
@@ -93,12 +120,18 @@ public record MemoryPlan(long heap, long stored) {
         return (int) (connections() / (tls ? TLS_CONNECTION_BYTES : PLAIN_CONNECTION_BYTES));
     }
 
-    /** Returns the limit of unanswered requests and open streams. More would only wait longer. */
+    /**
+     * Returns the share for unanswered requests and open streams. It is at most 256 MiB even in a
+     * large heap, because accepting more requests would only make them wait longer.
+     */
     public long requests() {
         return granted(wantedRequests());
     }
 
-    /** Returns the limit of unsent answers, for each of the native protocol and etcd's API. */
+    /**
+     * Returns the share for answers that have not been sent yet. raftd's own protocol and etcd's
+     * API each get this much.
+     */
     public long answers() {
         return granted(wantedAnswers());
     }
@@ -127,31 +160,47 @@ public record MemoryPlan(long heap, long stored) {
         double all = (double)
                 (wantedConnections() + wantedRequests() + 2 * wantedAnswers() + wantedSorts());
         long left = shared() - Math.max(state(), stored) - leastOldData();
-        // Even a node whose data is too large for it must take the request that deletes some.
+        // Leave the clients a minimum even if the state has taken everything. Otherwise a node with
+        // too much data could not accept the request that deletes some of it.
         return (long) (wanted * Math.min(1, Math.max(left, Math.max(heap / 64, 3 * MIB)) / all));
     }
 
-    /** Returns what the store and the clients have together. */
+    /**
+     * Returns the heap that is divided between the store and the shares for connections, requests,
+     * answers and sorts.
+     */
     private long shared() {
         return heap - runtime() - log() - 3 * historyBuffer() - watches();
     }
 
-    /** Returns the share of the store. What the state leaves of it is for old data. */
+    /**
+     * Returns the share of the store. Whatever the state does not use of it is available for old
+     * data.
+     */
     public long store() {
         return shared() - connections() - requests() - 2 * answers() - sorts();
     }
 
-    /** Returns how much old data the store may keep, however full it is. */
+    /**
+     * Returns how many bytes of old data the store may always keep, even if the state fills its
+     * share.
+     */
     public long leastOldData() {
         return heap / 64;
     }
 
-    /** Returns the direct memory for partly received requests. It holds one of the largest size. */
+    /**
+     * Returns how much direct memory the partly received requests of all clients may take. It is
+     * always enough for one request of the largest allowed size.
+     */
     public long clientFrames() {
         return Math.max(8 * MIB, Math.min(64 * MIB, heap / 8));
     }
 
-    /** Returns the same for the messages of peers. */
+    /**
+     * Returns how much direct memory the partly received messages of other nodes may take. It is
+     * always enough for one message of the largest allowed size.
+     */
     public long peerFrames() {
         return Math.max(17 * MIB, Math.min(256 * MIB, heap / 4));
     }
@@ -162,7 +211,9 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the setting for that heap. Some collectors keep a thirtieth of -Xmx to themselves.
+     * Returns the environment setting that gives a node enough heap for a state of this size. It
+     * asks for about a thirtieth more than {@link #heapFor}, because some garbage collectors keep
+     * that part of -Xmx to themselves.
      */
     public static String settingFor(long stateBytes) {
         return "RAFTD_JAVA_OPTS=-Xmx" + (heapFor(stateBytes) / 29 * 30 / MIB + 1) + "m";

@@ -1,7 +1,16 @@
 /**
- * How a node shares what it has. {@link io.raftd.capacity.MemoryPlan} sets every limit that depends
- * on the size of the heap. The package {@code clients} divides connections and memory among the
- * clients, and {@code work} divides the time of the event loop.
+ * Shares a node's limited resources, so that no client can exhaust them or starve the others.
+ *
+ * <p>{@link io.raftd.capacity.MemoryPlan} divides the heap into <i>shares</i>, one for each use,
+ * and so sets every limit that depends on the size of the heap. The largest share holds the
+ * <i>state</i>: all keys, values, leases and sessions. The package {@code clients} divides the
+ * shares for connections, requests and watches among the clients, and the package {@code work}
+ * divides the time of the event loop.
+ *
+ * <p>For example, with a heap of 1024 MiB, the state may take 375 MiB, unanswered requests 146 MiB,
+ * and watches 64 MiB. A client that opens too many watches is refused when it has most of those 64
+ * MiB. The other clients can still open watches, and the memory for requests and for the state is
+ * not affected.
  */
 @NullMarked
 package io.raftd.capacity;

@@ -6,7 +6,10 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.ResponseOrBuilder;
 import io.raftd.security.Permissions;
 
-/** Counts what one client does at this node, over all protocols. Use it only on the event loop. */
+/**
+ * Counts the connections, watches, requests and bytes of one client at this node, over all
+ * protocols. Use it only on the event loop.
+ */
 public final class ClientMeter {
     private final long id;
     private final String name;
@@ -20,12 +23,17 @@ public final class ClientMeter {
     private long receivedBytes;
     private long sentBytes;
 
-    /** The answers to one kind of request. */
+    /**
+     * Counts how many requests of one kind, such as reads, were served and how many were refused.
+     */
     public static final class Answers {
         private long served;
         private long refused;
 
-        /** A redirect or a timeout is neither served nor refused. */
+        /**
+         * Counts an answer as served or as refused, by its error code. Other outcomes, such as a
+         * redirect to the leader or a timeout, are not counted.
+         */
         public void count(ResponseOrBuilder answer) {
             ErrorCode code = ErrorCode.of(
                     answer.getPreciseCode() == 0 ? answer.getCode() : answer.getPreciseCode());
@@ -43,7 +51,10 @@ public final class ClientMeter {
         this.host = host;
     }
 
-    /** Returns where the answer to this request counts. */
+    /**
+     * Returns the counters for this request's kind: those for reads, for writes or for all other
+     * requests.
+     */
     public Answers answersTo(Request request) {
         return switch (request.getOpCase()) {
             case GET, SCAN -> reads;

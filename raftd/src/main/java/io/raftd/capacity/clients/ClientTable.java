@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A meter for each client of a node, by name and host. When the table is full, the client that has
- * been idle for longest makes room. If all are connected, further ones share one meter.
+ * Keeps a {@link ClientMeter}, which counts requests and bytes, for each client of a node. A client
+ * is identified by its authenticated name and its host. When the table is full, a new client
+ * replaces the least recently seen client that has no connection. If every client in the table is
+ * connected, all further clients share one meter.
  */
 public final class ClientTable {
     static final int CAPACITY = 1024;
@@ -33,12 +35,19 @@ public final class ClientTable {
         }
     }
 
-    /** Returns a meter that no table shows, for requests that are counted elsewhere. */
+    /**
+     * Returns a meter that appears in no report and no total, for requests that are counted
+     * elsewhere.
+     */
     public static ClientMeter unlisted() {
         return new ClientMeter(0, "", "");
     }
 
-    /** A member that forwards writes has counted them for its own clients. */
+    /**
+     * Returns the meter of a caller, and creates it if the caller is new. Another member that
+     * forwards its clients' writes gets an {@link #unlisted} meter, because that member has already
+     * counted them.
+     */
     public ClientMeter of(Caller caller) {
         if (caller.credentials().forwards()) {
             return unlisted();

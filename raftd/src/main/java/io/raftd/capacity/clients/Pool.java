@@ -15,27 +15,37 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A limited resource that the clients of a node share, so that none of them can take all of it.
+ * A limited resource, such as memory or connections, that the clients of a node share so that none
+ * of them can take all of it. Each connection takes and releases its part through an
+ * {@link Account}.
  *
  * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
- * Instead, whoever has much must leave some: a connection takes more only while it has at most 3
- * times what would stay free, and a certificate or user 7 times. The last sixteenth of the pool is
- * kept for other nodes and for admins who have proved it. Connections that use very little memory
- * may take half of it, so that a client without a certificate can still make a small call.
+ * Instead, whoever holds much must leave some free. A connection may take more only while it holds
+ * at most 3 times what would stay free. For all connections of one certificate or user together,
+ * the factor is 7. So a single connection can get about three quarters of the pool.
  *
- * <p>Writes pile up whenever the log is slow. They have {@linkplain Account#forWrites accounts of
- * their own}, and together must leave as much again as they have, up to an eighth of the pool. So
- * reads, renewals and an operator's calls find memory however many writes wait, and writes still
- * find some when open streams have filled the pool.
+ * <p>The last sixteenth of the pool is reserved for other nodes and for authenticated admins.
+ * Connections that use very little memory may take half of that reserve, so that a client without a
+ * certificate can still make a small call.
  *
- * <p>A leaked connection never ends by itself, so when connections run out, the host that has the
- * most {@linkplain Account#takePlace gives way}.
+ * <p>Writes pile up whenever the log is slow, so they have {@linkplain Account#forWrites accounts
+ * of their own}. All pending writes together must leave as much free as they hold, up to an eighth
+ * of the pool. So reads, lease renewals and an operator's calls find memory however many writes
+ * wait. Because writes are counted separately, they also still find some when open streams have
+ * filled the pool.
+ *
+ * <p>In the pool of connections, each connection holds one <i>place</i>. A connection that a client
+ * has leaked never ends by itself. So when the places run out, the node
+ * {@linkplain Account#takePlace closes a connection} of the host that has the most.
  */
 public final class Pool {
     private static final int CONNECTION_TO_FREE = 3;
     private static final int CERTIFICATE_TO_FREE = 7;
 
-    /** A host loses connections only to one that has less than an eighth as many. */
+    /**
+     * A host's connection is closed in favour of a new one from another host only if the first host
+     * has more than this many times as many connections as the second.
+     */
     private static final int MOST_TO_NEWCOMER = 8;
 
     private static final int SMALL_BYTES = 16 << 10;
@@ -45,7 +55,10 @@ public final class Pool {
     private final boolean inBytes;
     private final Map<String, Client> clients = new HashMap<>();
 
-    /** The accounts that have a place, by host and from the oldest to the newest. */
+    /**
+     * The accounts that hold a place for a connection, by host. Each host's accounts are ordered
+     * from the oldest to the newest.
+     */
     private final Map<String, Deque<Account>> places = new HashMap<>();
 
     private long current;
@@ -53,11 +66,14 @@ public final class Pool {
     private long usedByWrites;
     private long refusals;
 
-    /** What one certificate or user has, or one host without either. */
+    /**
+     * How much of the pool one client holds over all of its connections. A client is a certificate
+     * or a user. Connections that have neither count as one client per host.
+     */
     private static final class Client {
         long used;
 
-        /** The part of that which pending writes have. */
+        /** The part of {@link #used} that the client's pending writes hold. */
         long writes;
     }
 
@@ -81,8 +97,9 @@ public final class Pool {
     }
 
     /**
-     * Returns the limit. A lower one takes effect only as fast as the pool drains, because streams
-     * that stay open would otherwise lock everybody out.
+     * Returns the pool's current limit. If the planned limit falls far below what is in use, the
+     * result follows it only as the pool drains, and stays above the use meanwhile. Otherwise the
+     * streams that stay open would fill the smaller pool and lock everybody else out.
      */
     public long limit() {
         long planned = limits.getAsLong();
@@ -94,7 +111,10 @@ public final class Pool {
         return used;
     }
 
-    /** Opens the account of one connection. An account that has nothing needs no closing. */
+    /**
+     * Opens the account of one connection. An account has no close method: it is enough to release
+     * whatever it has taken.
+     */
     public Account account(Credentials caller) {
         Credentials.Certified certificate = caller.certificate();
         if (certificate == null) {
@@ -108,7 +128,10 @@ public final class Pool {
                 rights != null && rights.role() == AccessRole.ADMIN);
     }
 
-    /** Opens an account for work that this node or another does on behalf of many clients. */
+    /**
+     * Opens an account for work that this node or another one does on behalf of many clients. It
+     * may use the pool's reserve.
+     */
     public Account nodeAccount(String description) {
         return new Account(null, description, false, true);
     }
@@ -150,9 +173,12 @@ public final class Pool {
         return inBytes ? Phrases.size(units) : Long.toString(units);
     }
 
-    /** One connection's part of the pool. */
+    /** Tracks how much of the pool one connection holds, and decides whether it may take more. */
     public final class Account {
-        /** Null for the work of nodes, which never gives way. */
+        /**
+         * The client's host. It is null for an account of a node, whose connection is never closed
+         * to free a place.
+         */
         private final @Nullable String host;
 
         private Runnable giveWay = () -> {};
@@ -181,7 +207,10 @@ public final class Pool {
             return writes;
         }
 
-        /** Counts this account for the caller from now on, if that is a stored user. */
+        /**
+         * If the caller is logged in as a user of the cluster, counts what this account holds for
+         * that user from now on, instead of for its certificate or host.
+         */
         public void assignTo(Caller caller) {
             if (writes != null) {
                 writes.assignTo(caller);
@@ -222,7 +251,10 @@ public final class Pool {
                     && (!certified || sameKindOfClient() <= CERTIFICATE_TO_FREE * free);
         }
 
-        /** Returns what this client has for writes, or else for all other requests. */
+        /**
+         * Returns how much this account's client holds over all of its connections: for pending
+         * writes if this is an account for writes, and otherwise for everything else.
+         */
         private long sameKindOfClient() {
             Client client = clients.get(who);
             if (client == null) {
@@ -232,10 +264,12 @@ public final class Pool {
         }
 
         /**
-         * Takes a place for a connection, and returns whether there was one. If need be, another
-         * connection is closed for it.
+         * Takes a place for a new connection, and returns whether that succeeded. If the pool
+         * refuses, it may close a connection of the host that has the most, and take over that
+         * place.
          *
-         * @param close closes this connection when it must give way, and calls {@link #leavePlace}
+         * @param close closes this connection if its place is later needed for another. It must
+         *     call {@link #leavePlace}.
          */
         public boolean takePlace(Runnable close) {
             if (!take(1)) {
@@ -254,9 +288,13 @@ public final class Pool {
         }
 
         /**
-         * Returns the newest connection of the largest client on the host with the most, because
-         * the older ones may predate its leak. Returns null unless this client has far fewer, since
-         * it may be the one that leaks.
+         * Chooses the connection to close so that this account gets a place, or returns null if
+         * none should be closed. It looks at the host with the most connections, and picks the
+         * client there that holds the most. It takes that client's newest connection, because the
+         * older ones may date from before a leak and still be in use.
+         *
+         * <p>It returns null unless this account's host has far fewer connections, because
+         * otherwise this host may be the one that leaks.
          */
         private @Nullable Account victim() {
             Deque<Account> most = mostPlaces();
@@ -267,7 +305,8 @@ public final class Pool {
             Account victim = most.stream()
                     .reduce((older, newer) -> usedBy(older.who) > usedBy(newer.who) ? older : newer)
                     .orElseThrow();
-            // A certificate that leaks on many hosts must not displace a smaller client.
+            // Never close a connection of a client that has fewer than this one. A client that
+            // leaks a few connections on each of many hosts would otherwise displace it.
             return usedBy(victim.who) < usedBy(who) ? null : victim;
         }
 

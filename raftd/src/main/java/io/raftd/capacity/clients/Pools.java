@@ -9,10 +9,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The pools of one node. All protocols draw on the same ones.
+ * The limited resources that the clients of one node share. Clients of all protocols use the same
+ * pools.
  *
  * @param requests the memory for unanswered requests and open streams
- * @param answerBytes the limit for the unsent answers of each protocol
+ * @param answerBytes how many bytes of unsent answers each protocol may hold
  */
 public record Pools(
         Pool connections,
@@ -24,10 +25,13 @@ public record Pools(
         this(connections, requests, watches, answerBytes, new ClientTable());
     }
 
-    /** The heap size of a watch without its keys. */
+    /** The bytes of heap that a watch takes, not counting the keys that define its range. */
     private static final int WATCH_BYTES = 512;
 
-    /** Returns pools whose limits follow the current plan. */
+    /**
+     * Returns pools that ask {@code plan} for their limits each time, so that they shrink and grow
+     * with it. {@code connections} is the configured limit of client connections.
+     */
     public static Pools of(Supplier<MemoryPlan> plan, int connections, boolean tls) {
         return new Pools(
                 Pool.ofCount(
@@ -37,7 +41,7 @@ public record Pools(
                 () -> plan.get().answers());
     }
 
-    /** Returns what a watch on the keys costs. */
+    /** Returns how many bytes a watch on these keys takes from the pool for watches. */
     public static long watchBytes(KeySpan keys) {
         return WATCH_BYTES + 2L * keys.getSerializedSize();
     }

@@ -12,29 +12,41 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 
 /**
- * Tells what a request will cost on the heap before it is parsed. Its length says little about
- * that, because a field of two bytes becomes an object, and then another when it is translated.
+ * Counts the fields of an encoded protobuf request, so that the node can charge the client for the
+ * heap that the request will take before it parses the request. The encoded length says little
+ * about that: a field of two bytes becomes an object when it is parsed, and another one when a
+ * request of etcd's API is translated to raftd's own.
  */
 public final class RequestFields {
     public static final int MAX_NESTING = 100;
     public static final int MAX_FIELDS = 1 << 16;
 
-    /** The memory that is charged for each field, besides its bytes. */
+    /** The bytes of heap that are charged for each field, in addition to its encoded length. */
     public static final int FIELD_BYTES = 128;
 
-    /** The fixed charge for a request covers the fields of one that is at most this long. */
+    /**
+     * The fields of a request of up to this many bytes are not counted. The fixed amount that is
+     * charged for every request already covers them.
+     */
     private static final int SHORT_BYTES = 96;
 
     private RequestFields() {}
 
-    /** Returns how many fields of a protobuf message are charged for, including nested ones. */
+    /**
+     * Returns the number of fields to charge for in an encoded message, including those of nested
+     * messages. It is 0 for a message of at most {@link #SHORT_BYTES} bytes.
+     */
     public static int count(byte[] message, Descriptor type) throws IOException {
         return message.length <= SHORT_BYTES
                 ? 0
                 : count(CodedInputStream.newInstance(message), type, 0);
     }
 
-    /** Parses a message without its unknown fields, which {@link #count} does not look into. */
+    /**
+     * Parses a message, and discards the fields that its type does not define. {@link #count}
+     * cannot see what is nested in such fields, so keeping them could take more heap than was
+     * charged.
+     */
     public static <T extends Message> T parse(byte[] message, Parser<T> parser)
             throws InvalidProtocolBufferException {
         return DiscardUnknownFieldsParser.wrap(parser).parseFrom(message);

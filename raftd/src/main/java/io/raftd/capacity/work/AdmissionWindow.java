@@ -1,19 +1,30 @@
 package io.raftd.capacity.work;
 
 /**
- * Limits the work in flight to what has lately been finished within a short time, the horizon. So
- * whatever is admitted waits about that long at most, however slow the disks or links are. While
- * work takes less time than that, the window doubles with each round trip. Times are in ns.
+ * Limits how much work, such as writes to the Raft log, may be in progress at once. The limit is
+ * the <i>window</i>. It equals the amount of work that was finished within a short recent time, the
+ * <i>horizon</i>. So newly admitted work waits for about one horizon at most, however slow the
+ * disks or links are. While work takes much less time than the horizon, the window doubles with
+ * each round trip.
+ *
+ * <p>For example, if 10 MiB per second are finished and the horizon is 400 ms, the window is about
+ * 4 MiB. Costs are in bytes, and times in ns.
  */
 public final class AdmissionWindow {
     public static final long LONGEST_HORIZON = 400_000_000;
 
-    /** The size after a quiet time, and if even a single round trip exceeds the horizon. */
+    /**
+     * The smallest size of the window. It applies after an idle time, and when even a single round
+     * trip takes longer than the horizon.
+     */
     private static final long LEAST = 512 << 10;
 
     private final long horizon;
 
-    /** The finished work, which fades at a rate that keeps one horizon's worth of it. */
+    /**
+     * The cost of the recently finished work, as of {@link #finishedAt}. It decays over time, so
+     * that at a steady rate it equals the work of one horizon.
+     */
     private double finished;
 
     private long finishedAt;
@@ -23,21 +34,28 @@ public final class AdmissionWindow {
         finishedAt = now;
     }
 
-    /** Returns the cost that may be in flight. The last piece of work may exceed it. */
+    /**
+     * Returns the total cost of the work that may be in progress. The caller admits work while less
+     * than this is in progress, so the last piece may take the total beyond it.
+     */
     public long size(long now) {
         return Math.max(LEAST, (long) recent(now));
     }
 
-    /** Counts finished work. A single huge piece says little about the rate. */
+    /**
+     * Records that work of the given cost has finished. It counts for at most the current size of
+     * the window, because a single huge piece says little about the sustained rate.
+     */
     public void finished(long cost, long now) {
         finished = recent(now) + Math.min(cost, size(now));
         finishedAt = now;
     }
 
     /**
-     * Counts work that has taken {@code took}. If that exceeds the horizon, only a part of it
-     * counts. Otherwise a batch that finishes at once would keep the window at its own size,
-     * however long it took, and each overfilling would add to that.
+     * Records that work of the given cost has finished after {@code took} ns. If that is longer
+     * than the horizon, the cost is scaled down to what one horizon would have finished: work that
+     * took two horizons counts half. Otherwise a slow batch, whose parts all finish at the same
+     * moment, would keep the window as large as that batch, and the window could never shrink.
      */
     public void finished(long cost, long took, long now) {
         finished(took <= horizon ? cost : (long) (cost * ((double) horizon / took)), now);

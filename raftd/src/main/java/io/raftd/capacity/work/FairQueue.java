@@ -14,18 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A queue in which clients take turns, but no item waits much longer than it would in the order of
- * arrival. Each client's items keep their order, so only its first item competes. Two rules choose
- * the next one:
+ * arrival. Each item has a <i>cost</i>, such as its size in bytes. Each client's items keep their
+ * order, so only its first item competes. Two rules choose the next item:
  *
  * <ol>
- *   <li><b>Sizes share equally.</b> Items whose costs have the same highest bit form a group, in
- *       which their clients take turns. Each group gets the same share of the total cost. So a
- *       cheap item passes the costly ones of any number of clients, and a costly item does not wait
+ *   <li><b>Sizes share equally.</b> Items whose costs have the same highest bit form a
+ *       <i>group</i>, in which their clients take turns. Each group gets the same share of the
+ *       total cost, so the queue serves about 1000 items of 1 KiB for each item of 1 MiB. A cheap
+ *       item thus passes the costly ones of any number of clients, and a costly item does not wait
  *       for endless cheap ones.
  *   <li><b>Overtaking needs credit.</b> When the oldest item leaves, the queue earns its cost as
- *       credit. Any other item leaves only if the credit covers its cost, and spends that much.
- *       While an item waits, only older items earn credit. So it waits for at most twice the cost
- *       of those, plus the {@link #MAX_CREDIT} that may have been saved before.
+ *       <i>credit</i>. Any other item leaves only if the credit covers its cost, and spends that
+ *       much. While an item waits, only older items earn credit. So it waits for at most twice the
+ *       cost of those, plus the {@link #MAX_CREDIT} that may have been saved before.
  * </ol>
  */
 public final class FairQueue<T> {
@@ -37,10 +38,16 @@ public final class FairQueue<T> {
     /** The first item of each client, from the oldest to the newest. */
     private final TreeSet<Item> byAge = new TreeSet<>();
 
-    /** The same items in their groups. The key is the highest bit of their costs. */
+    /**
+     * The first item of each client, in groups of similar cost. The key is the highest bit of the
+     * costs in the group.
+     */
     private final Map<Long, Group> bySize = new TreeMap<>();
 
-    /** The cost that a group would have got by now if it had always had items. */
+    /**
+     * The queue's virtual clock: the total cost that one group would have been served by now, if it
+     * had always had items waiting.
+     */
     private long share;
 
     private long credit = MAX_CREDIT;
@@ -75,14 +82,17 @@ public final class FairQueue<T> {
     private final class Group {
         final Set<Item> items = new LinkedHashSet<>();
 
-        /** The {@link #share} at which the group was formed or last served. */
+        /** The value of {@link #share} when the group was created or last served. */
         long servedAt = share;
 
         Item first() {
             return items.iterator().next();
         }
 
-        /** Returns the {@link #share} that pays for the first item. */
+        /**
+         * Returns the value of {@link #share} at which the group's first item is due. The group
+         * with the lowest value is served next.
+         */
         long due() {
             return servedAt + first().cost;
         }
@@ -93,10 +103,10 @@ public final class FairQueue<T> {
     }
 
     /**
-     * Adds an item.
+     * Adds an item after the other items of its client.
      *
-     * @param arrivedAt when the item began to wait, on a monotonic clock. That may have been in
-     *     another queue.
+     * @param arrivedAt when the item began to wait, on a monotonic clock. If it has already waited
+     *     in another queue, pass the time at which it entered that one.
      */
     public void add(Object client, T value, long cost, long arrivedAt) {
         ArrayDeque<Item> items = itemsOf(client);
@@ -106,7 +116,10 @@ public final class FairQueue<T> {
         }
     }
 
-    /** Like {@link #add}, for an item that has had its turn in vain: it is its client's first. */
+    /**
+     * Returns an item to the front of its client's items, for example because it was removed but
+     * could not be processed. The parameters are those of {@link #add}.
+     */
     public void putBack(Object client, T value, long cost, long arrivedAt) {
         ArrayDeque<Item> items = itemsOf(client);
         Item former = items.peek();
@@ -160,8 +173,10 @@ public final class FairQueue<T> {
     }
 
     /**
-     * Returns the group that is due first, or null if the credit does not cover its item. The
-     * oldest items then leave until it does, because cheaper overtakers would never let it add up.
+     * Returns the group whose first item is due next, or null if the credit does not cover that
+     * item. On null, the caller takes the oldest item instead, which earns credit. No cheaper item
+     * may overtake meanwhile, because it would spend the credit before it is ever enough for the
+     * due item.
      */
     private @Nullable Group dueGroup() {
         Group due = null;
@@ -177,7 +192,10 @@ public final class FairQueue<T> {
         return due == null ? byAge.first() : due.first();
     }
 
-    /** Lets a client compete with its next item, if it has one, instead of its former first. */
+    /**
+     * Takes a client's {@code former} first item out of the competition, and enters {@code next} in
+     * its place. If {@code next} is null, the client has no items left and is forgotten.
+     */
     private void replace(Item former, @Nullable Item next) {
         if (next == null) {
             clients.remove(former.client);

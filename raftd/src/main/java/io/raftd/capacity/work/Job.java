@@ -1,12 +1,18 @@
 package io.raftd.capacity.work;
 
-/** Work that runs in slices. */
+/**
+ * Work that runs on the event loop in short slices, so that a large task does not hold up other
+ * clients.
+ */
 @FunctionalInterface
 public interface Job {
     /**
-     * Works until the quota is used up, and returns whether to run again. A job that has to wait
-     * for something returns false, and is submitted again when the wait is over. Or it calls
-     * {@link Quota#await} and returns true.
+     * Runs one slice: works until the job is done or the quota is used up. Returns true if the job
+     * wants another slice.
+     *
+     * <p>A job can wait for something in two ways. It can return false, and have its owner submit
+     * it again when the wait is over. Or it can call {@link Quota#await} and return true, and then
+     * runs again when the signal fires.
      */
     boolean run(Quota quota);
 }

@@ -5,11 +5,15 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * The jobs of one client, which take turns. The {@link Scheduler} shares the loop among lanes, so a
- * client gains nothing by having many jobs.
+ * The queue of one client's jobs on the event loop. The {@link Scheduler} runs each lane for a
+ * short <i>slice</i> at a time, in which the lane's jobs take turns. Because the scheduler shares
+ * the loop among lanes and not among jobs, a client gains nothing by having many jobs.
  */
 public final class Lane implements Executor {
-    /** The least that a slice costs, which bounds the number of slices in a turn. */
+    /**
+     * The work that is charged for each run of a job, on top of what the job reports. It bounds the
+     * number of runs in one turn of the event loop, even if the jobs do almost nothing.
+     */
     private static final int SLICE_COST = 4 * Quota.KEY;
 
     private final Scheduler scheduler;
@@ -31,7 +35,10 @@ public final class Lane implements Executor {
         scheduler.schedule(this);
     }
 
-    /** Queues a short task. The task reports any work beyond a lookup to {@link #spend}. */
+    /**
+     * Queues a short task that runs once. If the task does more than about one lookup of a key, it
+     * must report that work with {@link #spend}.
+     */
     @Override
     public void execute(Runnable task) {
         submit(unused -> {
@@ -41,8 +48,9 @@ public final class Lane implements Executor {
     }
 
     /**
-     * Runs a job within the slice that is running in this lane, and queues it only if that is not
-     * enough. Short jobs thus finish before they hold anything across a turn.
+     * Runs a job at once, with what is left of this lane's current slice, and queues the job only
+     * if it does not finish. A short job thus ends without holding memory or a view of the store
+     * until a later turn of the event loop.
      */
     public void continueWith(Job job) {
         if (job.run(quota)) {
@@ -50,12 +58,18 @@ public final class Lane implements Executor {
         }
     }
 
-    /** Charges work to the slice that is running in this lane, if there is one. */
+    /**
+     * Counts work, in the unit of {@link Quota}, against this lane's current slice. It has no
+     * effect while the lane is not running.
+     */
     public void spend(long work) {
         quota.spend(work);
     }
 
-    /** Continues the jobs of a lane that was not ready, if it is ready now. */
+    /**
+     * Schedules the lane again if it has jobs and its {@code ready} condition holds. Call this when
+     * that condition may have become true, for example when the client's socket can take more data.
+     */
     public void resume() {
         if (!scheduled && canRun()) {
             scheduler.schedule(this);
@@ -66,7 +80,10 @@ public final class Lane implements Executor {
         return !jobs.isEmpty() && ready.getAsBoolean();
     }
 
-    /** Runs jobs for about {@code work}, and returns the work that they did. */
+    /**
+     * Runs the lane's jobs until they have done about {@code work}, in the unit of {@link Quota},
+     * or none can run. Returns the work that they did.
+     */
     long run(long work) {
         quota = new Quota(work);
         while (!quota.isUsedUp() && canRun()) {

@@ -3,7 +3,10 @@ package io.raftd.capacity.work;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
-/** Memory for which jobs wait in the order of their arrival, instead of failing. */
+/**
+ * A budget of memory, in bytes. A job that asks for more than is free does not fail, but waits
+ * until others have released enough. Waiting jobs are served in the order of their arrival.
+ */
 public final class MemorySemaphore {
     private final LongSupplier limit;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
@@ -23,21 +26,25 @@ public final class MemorySemaphore {
         return used;
     }
 
-    /** Returns whether somebody waits, or would have to. */
+    /** Returns whether the budget is used up, or a job is already waiting for memory. */
     public boolean isShort() {
         return used >= limit() || !waiters.isEmpty();
     }
 
     /**
-     * Takes memory as soon as it is free, perhaps at once, and then runs {@code granted}. A request
-     * above the limit waits until it is alone.
+     * Takes {@code bytes} from the budget as soon as they are free, perhaps within this call, and
+     * then runs {@code granted}. A request for more than the whole budget is granted once no other
+     * memory is in use.
      */
     public void await(long bytes, Runnable granted) {
         waiters.add(new Waiter(bytes, granted));
         grant();
     }
 
-    /** Counts memory that is in use already, even if it exceeds the limit. */
+    /**
+     * Takes {@code bytes} from the budget at once, even if that exceeds the limit. This is for
+     * memory that is already allocated.
+     */
     public void take(long bytes) {
         used += bytes;
     }

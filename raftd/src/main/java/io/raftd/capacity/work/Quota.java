@@ -3,11 +3,12 @@ package io.raftd.capacity.work;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work that a job may still do in its slice. The unit is the cost of encoding one byte. A job
- * checks the quota between two items, so it overdraws it by at most one item.
+ * The amount of work that a job may still do before it must give the event loop back. One such run
+ * of a job is a <i>slice</i>. The unit of work is the cost of encoding one byte. A job checks the
+ * quota between two items, such as keys, so it exceeds the quota by at most one item.
  */
 public final class Quota {
-    /** The cost of visiting one key, apart from its bytes. */
+    /** The work of visiting one key, not counting the bytes of the key and its value. */
     public static final int KEY = 128;
 
     private long left;
@@ -21,7 +22,7 @@ public final class Quota {
         left -= work;
     }
 
-    /** Pays for a plain copy, which is much cheaper than encoding. */
+    /** Counts the work of copying bytes, which is much cheaper than encoding them. */
     public void spendCopying(long bytes) {
         spend(bytes / 16);
     }
@@ -35,17 +36,26 @@ public final class Quota {
         awaited = signal;
     }
 
-    /** Ends the slice of work that is tried again after each input, and so needs no signal. */
+    /**
+     * Ends the slice without naming a signal to wait for. This is for work that its caller retries
+     * anyway after each input to the node, such as applying a log entry.
+     */
     public void suspend() {
         await(new Signal());
     }
 
-    /** Returns whether the slice has ended for a wait, so that trying again at once is useless. */
+    /**
+     * Returns whether the slice has ended because the job is waiting for something, and not because
+     * it has run out of work units. Running the job again at once would then be useless.
+     */
     public boolean isWaiting() {
         return awaited != null;
     }
 
-    /** Returns what the job waits for, or null, and frees the quota for the next job. */
+    /**
+     * Returns the signal that the job has asked to wait for, or null. It also clears the wait, so
+     * that the next job can use the rest of this quota.
+     */
     @Nullable
     Signal takeSignal() {
         Signal signal = awaited;

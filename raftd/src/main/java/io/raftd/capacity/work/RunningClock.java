@@ -9,7 +9,10 @@ package io.raftd.capacity.work;
  * a second.
  */
 public final class RunningClock {
-    /** Any time beyond this between two calls of {@link #advance} is a pause. */
+    /**
+     * The longest time between two calls of {@link #advance} that counts as running. Whatever
+     * exceeds it counts as a pause.
+     */
     private static final long LONGEST_STEP_NS = 1_000_000_000;
 
     private long advancedAt;
@@ -26,7 +29,10 @@ public final class RunningClock {
         return at(now);
     }
 
-    /** Returns this clock's time, given that there was no pause since the last advance. */
+    /**
+     * Converts a reading of the monotonic clock to this clock's time. It assumes that the loop has
+     * not paused since the last call of {@link #advance}.
+     */
     public long at(long now) {
         return now - paused;
     }

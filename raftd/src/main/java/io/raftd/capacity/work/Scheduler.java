@@ -4,17 +4,21 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs the jobs of all clients, a bounded amount in each turn of the event loop.
+ * Runs the jobs of all clients, a bounded amount in each turn (iteration) of the event loop. Each
+ * client queues its jobs in its own {@link Lane}.
  *
- * <p>Lanes with work left take turns. A lane that was idle does not queue behind them: such lanes
- * get the first half of each turn. A small read or a single event is therefore served at once,
- * however many large reads are under way.
+ * <p>The lanes that have work left run in rotation, for one {@link #SLICE} each. A lane that was
+ * idle does not queue behind them: such lanes get the first half of each turn. A small read or a
+ * single event is therefore served at once, however many large reads are in progress.
  */
 public final class Scheduler {
-    /** The work of one turn, in the unit of {@link Quota}. It takes about a millisecond. */
+    /**
+     * How much work one turn may do, in the unit of {@link Quota}, which is the cost of encoding
+     * one byte. That takes about a millisecond.
+     */
     public static final int TURN = 512 << 10;
 
-    /** The work of one lane before the next lane runs. */
+    /** How much work one lane may do, in the unit of {@link Quota}, before the next lane runs. */
     public static final int SLICE = 64 << 10;
 
     private final Runnable requestTurn;
@@ -24,7 +28,8 @@ public final class Scheduler {
     /**
      * Creates a scheduler.
      *
-     * @param requestTurn reports that there is work for {@link #runTurn} again
+     * @param requestTurn is called when an idle lane gets work, so that the event loop calls
+     *     {@link #runTurn} soon
      */
     public Scheduler(Runnable requestTurn) {
         this.requestTurn = requestTurn;
@@ -36,8 +41,9 @@ public final class Scheduler {
     }
 
     /**
-     * Returns a lane whose jobs run only while {@code ready} holds, for example while a socket has
-     * room. Its owner calls {@link Lane#resume} when that may have become true.
+     * Returns a lane whose jobs run only while {@code ready} holds, for example while the client's
+     * socket can take more data. Its owner calls {@link Lane#resume} when that may have become
+     * true.
      */
     public Lane lane(BooleanSupplier ready) {
         return new Lane(this, ready);

@@ -3,7 +3,10 @@ package io.raftd.capacity.work;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Something that jobs wait for, such as the end of a read from disk. */
+/**
+ * An event for which jobs on the event loop can wait without blocking it, such as the end of a read
+ * from disk.
+ */
 public final class Signal {
     private final List<Runnable> waiters = new ArrayList<>(1);
 

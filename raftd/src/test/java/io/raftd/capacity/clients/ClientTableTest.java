@@ -59,7 +59,7 @@ class ClientTableTest {
     }
 
     @Test
-    void idleClientsMakeRoomAndTheRestSharesOneMeterWithoutLosingACount() {
+    void fullTableDropsIdleClientsThenSharesOneMeterAndKeepsItsTotals() {
         int clients = 3 * ClientTable.CAPACITY;
         for (int i = 0; i < clients; i++) {
             ClientMeter meter = table.of(at(i));

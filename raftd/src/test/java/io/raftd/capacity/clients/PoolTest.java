@@ -81,7 +81,7 @@ class PoolTest {
     }
 
     @Test
-    void aConnectionLeavesAQuarter() {
+    void oneConnectionLeavesAQuarterOfThePoolFree() {
         Pool.Account leaky = pool.account(Credentials.ANYONE);
         assertThat(takeAll(leaky)).isEqualTo(1125);
         assertThat(takeAll(pool.account(Credentials.ANYONE))).isEqualTo(281);
@@ -90,7 +90,7 @@ class PoolTest {
     }
 
     @Test
-    void aCertificateLeavesAnEighthAndIsNamed() {
+    void oneCertificateLeavesAnEighthFreeAndIsNamedInTheRefusal() {
         Credentials leaky = caller("web", AccessRole.WRITER);
         takeAllWithManyConnections(leaky);
         assertThat(pool.account(leaky).refusal())
@@ -156,7 +156,7 @@ class PoolTest {
     }
 
     @Test
-    void hostGivesWayToOthersWithItsCertificateAndIsNamed() {
+    void largestHostLosesConnectionsToHostsWithTheSameCertificate() {
         assertThat(connect(caller("root", AccessRole.ADMIN, "leaky"), 100)).isEqualTo(56);
         assertThat(connect(caller("root", AccessRole.ADMIN, "operator"), 1)).isOne();
         assertThat(closed).containsExactly("leaky#55");
@@ -192,7 +192,7 @@ class PoolTest {
     }
 
     @Test
-    void lowerLimitLeavesRoomBesideWhatIsInUse() {
+    void loweredLimitStaysAboveWhatIsInUse() {
         long[] planned = {32 << 20};
         Pool memory = Pool.ofBytes("requests", () -> planned[0]);
         Pool.Account streams = memory.account(Credentials.ANYONE);

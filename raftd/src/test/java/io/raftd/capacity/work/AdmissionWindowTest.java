@@ -20,7 +20,7 @@ class AdmissionWindowTest {
     }
 
     @Test
-    void holdsWhatIsFinishedWithinTheHorizon() {
+    void windowEqualsTheWorkFinishedWithinTheHorizon() {
         assertThat(sizeAfterTwoSecondsAt(100 * MIB)).isBetween(19 * MIB, 21 * MIB);
         assertThat(sizeAfterTwoSecondsAt(10 * MIB)).isBetween(2 * MIB, 3 * MIB);
         assertThat(sizeAfterTwoSecondsAt(0)).isEqualTo(MIB / 2);
@@ -28,7 +28,7 @@ class AdmissionWindowTest {
 
     /** The disk writes 1 MiB a second, and finishes all that was admitted in one batch. */
     @Test
-    void batchesThatOverfillItDoNotMakeItGrow() {
+    void oversizedBatchesDoNotGrowTheWindow() {
         for (int batch = 0; batch < 20; batch++) {
             long pieces = window.size(now) / 400_000 + 1;
             long took = pieces * 400_000 * 1000 * MILLISECOND / MIB;
@@ -41,7 +41,7 @@ class AdmissionWindowTest {
     }
 
     @Test
-    void oneHugePieceOnlyDoublesIt() {
+    void oneHugePieceOfWorkOnlyDoublesTheWindow() {
         window.finished(1000 * MIB, now);
         window.finished(1000 * MIB, now);
         assertThat(window.size(now)).isEqualTo(MIB);

@@ -76,7 +76,7 @@ class FairQueueTest {
     }
 
     @Test
-    void itemKeepsTheLeadThatItBringsFromAnotherQueue() {
+    void timeWaitedInAnotherQueueCountsTowardsAnItemsAge() {
         queue.add("local", "new", 3 << 20, 10);
         queue.add("forwarded", "old", 3 << 20, 5);
         assertThat(queue.peek()).isEqualTo("old");
