@@ -14,10 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journals from one election to the next, with all times on the clock of the next winner.
+ * The events that the nodes recorded in their journals from one election to the next, with all
+ * times converted to the clock of the next election's winner.
  *
- * <p>A node that voted for the winner did so just before the election, which sets its clock. Any
- * other node's clock is taken as it is, and its journal is left out if there is a sign of skew.
+ * <p>A node that voted for the winner did so just before the election, so the time of its vote
+ * shows how far its clock is off. Any other node's times are taken as they are, and its journal is
+ * left out if there is a sign that its clock is wrong. Of each journal, only one <i>span</i> is
+ * used: the part that leads up to the election without a jump of the clock or dropped events.
  */
 final class AlignedJournals {
     /** Clocks that differ by no more than this count as equal. */
@@ -29,10 +32,11 @@ final class AlignedJournals {
     private final List<NodeEvent> events = new ArrayList<>();
 
     /**
-     * Aligns the journals.
+     * Selects and converts the events between two elections.
      *
-     * @param terms the terms from that of the former leader to that of the next
-     * @param next null if no later leader is known
+     * @param terms the events of each term, from the former leader's term to the next leader's
+     * @param next the next election, or null if no later leader is known. No times are converted
+     *     then.
      */
     AlignedJournals(
             JournalCoverage coverage,
@@ -46,7 +50,8 @@ final class AlignedJournals {
             align(next);
         }
         for (TermEvents term : terms.values()) {
-            // A node may learn of an election long after its term.
+            // Leave out election_learned. A node may record it long after the election, so its time
+            // says nothing about this term.
             for (NodeEvent e :
                     term.all(each -> has(each) && !each.is(EventType.ELECTION_LEARNED))) {
                 events.add(e.at(timeMs(e)));
@@ -73,7 +78,15 @@ final class AlignedJournals {
                         span -> !aheadMs.containsKey(span.node) && isDoubtful(span, next, skewed));
     }
 
-    /** Returns whether a clock may be off. One that shows the election in time is not. */
+    /**
+     * Returns whether the clock of a node that did not vote for the winner may be wrong, so that
+     * its journal must be left out.
+     *
+     * <p>If the node learned of the new leader within {@link #SKEW_MS} of the election, its clock
+     * is right. If it seems to have learned of it earlier than that, its clock is behind.
+     * Otherwise, its clock is doubted if it has jumped, if the node seems to have found an older
+     * leader after the election, or if a voter's clock is known to be off ({@code skewed}).
+     */
     private static boolean isDoubtful(JournalSpan span, WonElection next, boolean skewed) {
         Map.Entry<Long, Long> earlier = span.followed().lowerEntry(next.term());
         Map.Entry<Long, Long> later = span.followed().ceilingEntry(next.term());
@@ -85,7 +98,9 @@ final class AlignedJournals {
                 || earlier != null && earlier.getValue() > next.timeMs() + SKEW_MS;
     }
 
-    /** Returns how far the node's clock is ahead. */
+    /**
+     * Returns by how many ms the node's clock is ahead of the winner's, or 0 if that is unknown.
+     */
     long ahead(String node) {
         return aheadMs.getOrDefault(node, 0L);
     }
@@ -94,7 +109,10 @@ final class AlignedJournals {
         return e.timeMs() - ahead(e.node());
     }
 
-    /** Returns whether the time of this event can be trusted. */
+    /**
+     * Returns whether the event is in the span that is used of its node's journal, so that its time
+     * can be trusted.
+     */
     boolean has(NodeEvent e) {
         JournalSpan span = spans.get(e.node());
         return span != null && span.has(e);
@@ -105,7 +123,10 @@ final class AlignedJournals {
         return events;
     }
 
-    /** Returns the events of the terms after this one, as recorded and whatever their clocks. */
+    /**
+     * Returns all events of the terms after {@code term}, with their original times. This includes
+     * the events whose times cannot be trusted.
+     */
     Stream<NodeEvent> after(long term) {
         return terms.tailMap(term, false).values().stream()
                 .flatMap(each -> each.all(e -> true).stream());

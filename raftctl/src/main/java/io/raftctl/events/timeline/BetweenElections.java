@@ -15,7 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the nodes' intervals what happened between one election and the next. */
+/**
+ * Works out from the nodes' event journals what happened between one election and the next: whether
+ * there was an outage (a time without commits), how long it lasted, and which faults caused it. The
+ * <i>former</i> leader won the first of the two elections, and the <i>next</i> leader won the
+ * second.
+ */
 final class BetweenElections {
     final WonElection former;
     final AlignedJournals journals;
@@ -25,13 +30,22 @@ final class BetweenElections {
     private final NavigableMap<Long, TermEvents> terms;
     private final Obstacles obstacles;
 
-    /** The faults that had to end before the next leader could win. */
+    /**
+     * The faults from which the next leader's voters recovered before they elected it, such as a
+     * voter being down.
+     */
     private final List<OutageFactor> overcome;
 
-    /** The time without a leader, or null if the journals show none. */
+    /**
+     * The outage that lasted from the loss of the former leader to the next election, or null if
+     * the journals show none.
+     */
     private final @Nullable Outage vacancy;
 
-    /** Reads the succession. {@code next} is null if no later leader is known. */
+    /**
+     * Analyses the time from the election {@code former} to the election {@code next}, which is
+     * null if no later leader is known. {@code all} has the events of every term.
+     */
     BetweenElections(
             NavigableMap<Long, TermEvents> all,
             JournalCoverage coverage,
@@ -49,7 +63,10 @@ final class BetweenElections {
         vacancy = isVacated(coverage) ? vacancy() : null;
     }
 
-    /** Returns whether the journals show a time without a leader, other than a quick transfer. */
+    /**
+     * Returns whether the journals show that the cluster was without a leader after the former one
+     * was lost. A quick transfer of the leadership does not count.
+     */
     private boolean isVacated(JournalCoverage coverage) {
         if (next != null && next.skipsLeaderSince(former)) {
             return false;
@@ -62,19 +79,23 @@ final class BetweenElections {
         }
         Set<String> missedBy = loss.missedBy();
         if (next != null) {
-            // If no journal saw the election, it may have followed the loss at once, and a few
-            // voters that missed the leader may only have been cut off.
+            // If no votes are known, no journal saw the election, and it may have followed the loss
+            // at once. A few voters that lost contact with the leader are then no proof of an
+            // outage, because they may only have been cut off themselves.
             return next.votes().isEmpty()
                     ? loss.isCertain() && !missedBy.isEmpty()
                     : loss.isCertain() || !missedBy.isEmpty();
         }
-        // The leader may still lead the voters that do not miss it.
+        // No later leader is known, so the former one may still lead. Unless its loss is certain,
+        // report an outage only if every voter with a journal has lost contact with it.
         Stream<String> withJournal = loss.voters.stream().filter(coverage.nodes()::contains);
         return loss.isCertain() || !missedBy.isEmpty() && withJournal.allMatch(missedBy::contains);
     }
 
     /**
-     * Returns whether too many voters for a quorum had long heard no leader, as after a restart.
+     * Returns whether so many voters had heard no leader for at least {@link Outage#SHORTEST_MS}
+     * before the election that the others were no majority, as after a restart of the whole
+     * cluster. The winner must be among those voters, unless its journal is missing.
      */
     private boolean endsALongSilence(WonElection election, JournalCoverage coverage) {
         Set<String> leaderless = new HashSet<>();
@@ -90,7 +111,11 @@ final class BetweenElections {
                 && loss.voters.size() - leaderless.size() < Voters.majority(loss.voters.size());
     }
 
-    /** Returns whether the leader lost its quorum at a time that no trusted clock shows. */
+    /**
+     * Returns whether the former leader recorded the loss of its quorum at a time that cannot be
+     * compared with the next election, typically because its clock jumped in between. The loss is
+     * then certain, but its time and its cause are unknown.
+     */
     private boolean isBeforeClockJump() {
         NodeEvent lost = former.events().ofLeader(EventType.QUORUM_LOST);
         return lost != null
@@ -113,7 +138,10 @@ final class BetweenElections {
         return new Outage(loss.lastCommitMs(), former.term(), began, prolonged, end);
     }
 
-    /** Returns how long the cluster had no leader, or null if unknown. */
+    /**
+     * Returns how many ms passed between the loss of the former leader and the next election, or
+     * null if that is unknown.
+     */
     @Nullable
     Long leaderlessMs() {
         return untilNext(loss.timeMs());
@@ -124,14 +152,19 @@ final class BetweenElections {
             return null;
         }
         long ms = Math.max(0, next.timeMs() - fromMs);
-        // The winner would have known of any leader in between that committed something.
+        // Report the length only if no unknown leader can have committed in between: the time is
+        // too short for that, no term lies in between, or the winner's journal covers the time and
+        // so would mention such a leader.
         boolean uninterrupted = ms < Outage.SHORTEST_MS
                 || next.term() == former.term() + 1
                 || journals.covers(next.leader(), loss.timeMs());
         return uninterrupted ? (Long) ms : null;
     }
 
-    /** Returns the times without commits, however short, oldest first. */
+    /**
+     * Returns all times without commits from the former election to the next, however short, oldest
+     * first. They include the times in which the former leader still led but could not commit.
+     */
     List<Outage> outages() {
         Stalls stalls = new Stalls(
                 former, e -> next != null && journals.has(e) && journals.timeMs(e) > next.timeMs());
@@ -147,7 +180,11 @@ final class BetweenElections {
         return outages;
     }
 
-    /** Returns whether the leader's last stall began only after the pause that ended its term. */
+    /**
+     * Returns whether the leader was lost because its process was paused, and reported that it
+     * could not commit only after it had woken up. That report is then a result of the pause, and
+     * not the start of an outage.
+     */
     private boolean stalledOnWaking(Stalls stalls) {
         if (stalls.open() == null || vacancy == null || loss.fate() != Kind.PAUSED) {
             return false;
@@ -160,7 +197,10 @@ final class BetweenElections {
         return vacancy != null && vacancy.isNotable();
     }
 
-    /** Returns whether the others had a quorum among themselves when the leader was lost. */
+    /**
+     * Returns whether the other voters could elect a leader among themselves when the former leader
+     * was lost, without waiting for a node or a link to recover.
+     */
     boolean othersHadQuorum() {
         if (next == null || next.leader().equals(former.leader())) {
             return false;
@@ -170,7 +210,11 @@ final class BetweenElections {
                 : kinds(overcome).allMatch(kind -> kind == Kind.CUT_OFF || kind == Kind.SILENT);
     }
 
-    /** Returns whether no leader could be elected until a voter came back. */
+    /**
+     * Returns whether there was an outage in which too few voters were available to elect a leader,
+     * until a voter or a link recovered. If no next leader is known, it returns whether too few are
+     * still available.
+     */
     boolean lackedQuorum() {
         if (!isOutage()) {
             return false;
@@ -182,7 +226,10 @@ final class BetweenElections {
         return voters - nodes(obstacles.all()).size() < Voters.majority(voters);
     }
 
-    /** Returns whether no leader could be elected until a link came back. */
+    /**
+     * Returns whether the cluster {@link #lackedQuorum}, and a broken link between voters had to
+     * recover before the next leader could win.
+     */
     boolean lackedLink() {
         return lackedQuorum() && kinds(overcome).anyMatch(Kind.CUT_OFF::equals);
     }
@@ -194,17 +241,25 @@ final class BetweenElections {
                 : Phrases.and(nodes(overcome)) + " came back";
     }
 
-    /** Returns the faults that cost the quorum. If none lasted long, those that ended count. */
+    /**
+     * Returns the faults to name as the reason for the lost quorum. These are the faults found
+     * during the outage. If none lasted long enough to count, they are the faults that ended just
+     * before the election.
+     */
     private List<OutageFactor> blamed() {
         return obstacles.all().isEmpty() ? overcome : obstacles.all();
     }
 
-    /** Returns text such as "n1 was down, n2 was paused". */
+    /** Describes the faults that cost the quorum, such as "n1 was down, n2 was paused". */
     String faults() {
         return blamed().stream().map(OutageFactor::fault).collect(Collectors.joining(", "));
     }
 
-    /** Returns the former leader's last event of this type if it preceded the voting, or null. */
+    /**
+     * Returns the last event of this type that the former leader recorded in its term, if that was
+     * before the voting for the next leader began. Otherwise it returns null, because the event
+     * cannot have caused the election.
+     */
     @Nullable
     NodeEvent beforeVoting(EventType type) {
         NodeEvent e = former.events().ofLeader(type);
@@ -218,7 +273,10 @@ final class BetweenElections {
         return before ? e : null;
     }
 
-    /** Returns the row that shows that the cluster lost its quorum, or null if it did not. */
+    /**
+     * Returns an entry for the list of leader changes that says that the cluster lost its quorum
+     * and had no leader. Returns null if that did not happen.
+     */
     @Nullable
     LeaderChange quorumLoss() {
         NodeEvent end = beforeVoting(EventType.STEPPED_DOWN);
@@ -240,7 +298,8 @@ final class BetweenElections {
         if (!lackedQuorum()) {
             return null;
         }
-        // Neither end of a broken link has failed, and nor has a node that was removed.
+        // Say that the nodes "failed" only if that is true of all of them. It is not true of a node
+        // that was merely cut off or removed, so spell out each fault in that case.
         boolean failed = kinds(obstacles.all())
                 .noneMatch(kind -> kind == Kind.CUT_OFF || kind == Kind.REMOVED);
         String why = failed ? Phrases.and(nodes(blamed())) + " failed" : faults();

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Campaign(
         String candidate, long term, boolean preVote, long attempt, List<Ballot> answers) {
-    /** A journal records every attempt up to this one, and later only the powers of two. */
+    /**
+     * A node records each of its attempts to be elected up to this one. After that it records only
+     * the 8th, the 16th and so on, so its journal no longer shows the exact number.
+     */
     static final int LAST_COUNTED_ATTEMPT = 4;
 
     /**
@@ -43,11 +46,12 @@ public record Campaign(
     }
 
     /**
-     * Reads a campaign from the candidate's journal.
+     * Reads a campaign from the events that the candidate has recorded in its journal.
      *
-     * <p>A journal leaves out most repeated answers, but has one from every voter that kept
-     * answering between two recorded attempts. An answer from before the last two recorded attempts
-     * is therefore out of date.
+     * <p>To save space, a journal leaves out most repeated attempts and answers. But between two
+     * recorded attempts, it has at least one answer from every voter that kept answering. So only
+     * the answers since the second-last recorded attempt count, and a voter without one counts as
+     * not answering.
      */
     public static Campaign of(
             String candidate,
@@ -85,7 +89,10 @@ public record Campaign(
         return new Campaign(candidate, term, preVote, attempt, answers);
     }
 
-    /** Returns a copy without the answers of the voters that the candidate can no longer reach. */
+    /**
+     * Returns a copy in which the voters that the candidate can no longer reach count as not having
+     * answered.
+     */
     public Campaign without(Predicate<String> unreachable) {
         List<Ballot> current = answers.stream()
                 .map(each ->
@@ -99,12 +106,20 @@ public record Campaign(
         return candidate + " asks for " + (preVote ? "pre-votes" : "votes") + " for term " + term;
     }
 
-    /** Returns the {@link #request} with the attempt, for a reader who sees it being recorded. */
+    /**
+     * Returns the {@link #request} with the number of the attempt, such as "n3 asks for pre-votes
+     * for term 6: attempt 8". Use it when the attempt has just been recorded, so that the number is
+     * exact.
+     */
     public String headline() {
         return request() + (attempt == 0 ? "" : ": attempt " + attempt);
     }
 
-    /** Returns the {@link #headline} for a reader who looks at the journal some time later. */
+    /**
+     * Returns the {@link #headline}, followed by "or later" if the candidate may have made further
+     * attempts that its journal does not record. Use it when the journal is read some time after
+     * the attempt.
+     */
     public String headlineSoFar() {
         return headline() + (attempt >= LAST_COUNTED_ATTEMPT ? " or later" : "");
     }

@@ -12,14 +12,20 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides why an election took place, and puts that into words. */
+/**
+ * Decides from the nodes' event journals why an election took place, and puts that into words. The
+ * <i>former</i> leader is the one that led before the election.
+ */
 final class ElectionCause {
     private final WonElection election;
-    private final @Nullable BetweenElections succession;
+    private final @Nullable BetweenElections between;
     private final JournalCoverage coverage;
     private final String former;
 
-    /** The first of the election's contacts that names a leader, or else any, or null. */
+    /**
+     * What the winner or one of its voters last heard from a leader before the election. A contact
+     * that names the leader is preferred. It is null if the journals record no contact.
+     */
     private final @Nullable Contact contact;
 
     /**
@@ -34,13 +40,16 @@ final class ElectionCause {
         }
     }
 
-    /** Prepares the decision. {@code succession} is null if the former leader is unknown. */
+    /**
+     * Prepares to explain an election. {@code between} describes the time since the previous
+     * election, and is null if the former leader is unknown.
+     */
     ElectionCause(
-            WonElection election, @Nullable BetweenElections succession, JournalCoverage coverage) {
+            WonElection election, @Nullable BetweenElections between, JournalCoverage coverage) {
         this.election = election;
-        this.succession = succession;
+        this.between = between;
         this.coverage = coverage;
-        former = succession == null ? "the previous leader" : succession.former.leader();
+        former = between == null ? "the previous leader" : between.former.leader();
         List<Contact> contacts = election.contacts();
         contact = contacts.stream()
                 .filter(each -> each.leader() != null)
@@ -48,7 +57,11 @@ final class ElectionCause {
                 .orElse(contacts.isEmpty() ? null : contacts.get(0));
     }
 
-    /** Returns what the former leader did before the voting, or else what the voters noticed. */
+    /**
+     * Returns the cause of the election. What the former leader recorded before the voting, such as
+     * a stop or a lost quorum, takes precedence. Otherwise the cause is what the voters noticed,
+     * such as the leader's silence.
+     */
     Cause cause() {
         NodeEvent resigned = recorded(EventType.STEPPED_DOWN);
         String reason = resigned == null ? null : resigned.reason();
@@ -76,7 +89,10 @@ final class ElectionCause {
         return contact == null ? Cause.UNKNOWN : afterStart();
     }
 
-    /** Returns whether the former leader gave way to a successor that then did not win. */
+    /**
+     * Returns whether the former leader stepped down for a chosen successor before this election.
+     * The caller has ruled out that this election was that transfer, so the handover has failed.
+     */
     private boolean followsAFailedHandover() {
         NodeEvent resigned = recorded(EventType.STEPPED_DOWN);
         return resigned != null
@@ -84,22 +100,26 @@ final class ElectionCause {
                 && preceded(EventType.STEPPED_DOWN);
     }
 
-    /** Returns the cause if a node has just started. A start that ends an outage is no cause. */
+    /**
+     * Returns the cause of an election that followed the start of a node. If the cluster had no
+     * quorum until then, the cause is the lost quorum, because the start only ended the outage.
+     * Otherwise it is the restart.
+     */
     private Cause afterStart() {
-        return succession != null && succession.lackedQuorum() ? Cause.QUORUM_LOST : Cause.RESTART;
+        return between != null && between.lackedQuorum() ? Cause.QUORUM_LOST : Cause.RESTART;
     }
 
     Words words() {
-        if (succession != null && succession.lackedQuorum()) {
-            String back = succession.comeback();
+        if (between != null && between.lackedQuorum()) {
+            String back = between.comeback();
             return new Words(
-                    back, "after the quorum was lost (" + succession.faults() + ") and " + back);
+                    back, "after the quorum was lost (" + between.faults() + ") and " + back);
         }
         return switch (cause()) {
             case FIRST_ELECTION ->
                 new Words("first election", "in the first election of the cluster");
             case LEADER_GONE, LEADER_SILENT -> silence(requireNonNull(contact));
-            case QUORUM_LOST -> quorumLost(requireNonNull(succession));
+            case QUORUM_LOST -> quorumLost(requireNonNull(between));
             case TRANSFER -> Words.after(former + " handed over" + motive(election.leader()), "");
             case LEADER_REMOVED ->
                 Words.after(
@@ -121,11 +141,11 @@ final class ElectionCause {
 
     /** Returns the last event of this type that the former leader recorded in its term, or null. */
     private @Nullable NodeEvent recorded(EventType type) {
-        return succession == null ? null : succession.former.events().ofLeader(type);
+        return between == null ? null : between.former.events().ofLeader(type);
     }
 
     private boolean preceded(EventType type) {
-        return succession != null && succession.beforeVoting(type) != null;
+        return between != null && between.beforeVoting(type) != null;
     }
 
     private @Nullable String rival() {

@@ -11,18 +11,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The account of a cluster's past that {@code elections} and the dashboard print. Each list begins
- * with the oldest.
+ * A cluster's past leaders, elections and outages, as reconstructed from the nodes' event journals.
+ * {@code raftctl elections} and the dashboard print it. Each list begins with its oldest item.
  *
  * @param changes the elections, and each time that a lost quorum left the cluster without a leader
- * @param outages the outages of three seconds or more
+ * @param outages the times of three seconds or more in which nothing could commit
  */
 public record ElectionHistory(
         List<Leadership> leaderships,
         List<LeaderChange> changes,
         List<Outage> outages,
         List<HealedSplit> healedSplits) {
-    /** Reads the account from the events of any journals, in any order. */
+    /**
+     * Reconstructs the history from journal events. They may come from any of the nodes, in any
+     * order.
+     */
     public static ElectionHistory read(Collection<NodeEvent> events) {
         NavigableMap<Long, TermEvents> terms = new TreeMap<>();
         for (NodeEvent e : EventOrder.ordered(events)) {
@@ -59,7 +62,10 @@ public record ElectionHistory(
                 List.copyOf(splits));
     }
 
-    /** Returns one change for each term with a known leader, in term order. */
+    /**
+     * Returns only the elections that the events show: one for each term with a known leader, in
+     * term order.
+     */
     public static List<LeaderChange> of(Collection<NodeEvent> events) {
         return read(events).changes.stream().filter(LeaderChange::hasLeader).toList();
     }

@@ -11,27 +11,31 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells elections as they happen, in a few lines each. An election that succeeds at once takes two
- * lines. For one that fails, the narrator adds each voter's answer, and repeats the answers only
- * when they change.
+ * Describes elections while they happen, in a few lines each, from a stream of journal events. An
+ * election that succeeds at once takes two lines. For one that fails, the narrator adds each
+ * voter's answer, and repeats the answers only when they change.
  */
 public final class ElectionNarrator {
     /** How many events to keep for explaining the next election. */
     private static final int KEPT = 2000;
 
     private final Deque<NodeEvent> recent = new ArrayDeque<>();
-    /** The answers that were last told, by candidate. */
+    /**
+     * For each candidate, the lines about the voters' answers that were last printed. They are
+     * printed again only if they change.
+     */
     private final Map<String, List<String>> told = new HashMap<>();
 
     private List<String> voters = List.of();
     private long configurationIndex = -1;
     private long wonTerm;
 
-    /** A sentence, and the lines that go below it. */
+    /** One item of output: a sentence, and the lines of detail to print below it. */
     public record Passage(long timeMs, String sentence, List<String> details) {}
 
     /**
-     * Takes the next events in timeline order, and returns what they add to the story.
+     * Takes the next events, which must be sorted by {@link EventOrder}, and returns the passages
+     * to print for them.
      *
      * @param running whether a node's process is known to run
      */
@@ -82,8 +86,9 @@ public final class ElectionNarrator {
     }
 
     /**
-     * Returns the passage for a request for pre-votes, or null if it adds nothing. The first
-     * attempt gets only a headline, because its answers are complete only when the next one begins.
+     * Returns the passage for a candidate's request for pre-votes, or null if it would say nothing
+     * new. The first attempt gets only a headline and no answers, because it is clear who has not
+     * answered only when the second attempt begins.
      */
     private @Nullable Passage attempt(NodeEvent request, Predicate<String> running) {
         Campaign campaign =
@@ -108,7 +113,8 @@ public final class ElectionNarrator {
             return null;
         }
         told.clear();
-        // The cause lies in the terms just before. Leaving out the rest keeps a long replay quick.
+        // Pass on only the events since the previous election. They are enough to explain this one,
+        // and analysing all events for each election would make a long replay slow.
         List<NodeEvent> context =
                 recent.stream().filter(each -> each.term() >= wonTerm).toList();
         wonTerm = e.term();

@@ -36,7 +36,10 @@ final class ElectionSentence {
         }
     }
 
-    /** Names the votes. Only the winner's own report has all of them. */
+    /**
+     * Returns the clause that names who voted for the winner. Only the winner's own report of the
+     * election lists all votes, so without that report the clause says "at least".
+     */
     private String votes(List<String> votes) {
         if (votes.isEmpty()) {
             return " (votes unknown)";

@@ -14,12 +14,16 @@ import java.util.Map;
  */
 public record ElectionStep(long timeMs, String node, String text) {
 
-    /** Returns the steps of a change in timeline order. Leaves out pre-votes and repetitions. */
+    /**
+     * Returns the steps that led to a change of leader, in the order in which they happened.
+     * Pre-votes and repeated steps are left out.
+     */
     public static List<ElectionStep> of(LeaderChange change, List<NodeEvent> events) {
         List<NodeEvent> related = EventOrder.ordered(
                 events.stream().filter(e -> belongs(e, change)).toList());
         if (related.isEmpty() && !change.hasLeader()) {
-            // The leader did not live to step down.
+            // The cluster lost its leader, but the leader recorded nothing about it, for example
+            // because it crashed. Show the other nodes' election timeouts instead.
             related = EventOrder.ordered(events.stream()
                     .filter(e -> e.term() == change.term()
                             && e.is(EventType.ELECTION_TIMEOUT)
@@ -33,7 +37,8 @@ public record ElectionStep(long timeMs, String node, String text) {
             if (step != null) {
                 String key = step.node + " " + e.type() + " " + e.candidate();
                 if (e.term() < change.term()) {
-                    // Only the last timeout or transfer of the old term led to this election.
+                    // A node may have timed out or begun a transfer several times in the old term.
+                    // Only the last time led to this election, so it replaces the earlier ones.
                     steps.remove(key);
                 }
                 steps.putIfAbsent(key, step);

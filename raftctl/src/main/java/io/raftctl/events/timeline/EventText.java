@@ -197,7 +197,10 @@ public final class EventText {
         };
     }
 
-    /** Returns a remark on why a leader handed over by itself, or an empty string. */
+    /**
+     * Returns why a leader started to transfer its leadership without being asked, such as " (disk
+     * full)". Returns an empty string if the event gives no such reason.
+     */
     static String transferMotive(NodeEvent e) {
         return (e.flag("diskStalled") ? " (disk stalled)" : "")
                 + (e.flag("diskFull") ? " (disk full)" : "")
@@ -228,7 +231,10 @@ public final class EventText {
                 + duration(" for ", e, "silentMs");
     }
 
-    /** Describes a vote. Both the voter and the candidate record each vote in their journals. */
+    /**
+     * Describes a vote, such as "from n2" or "for n1". Both the candidate and the voter record each
+     * vote, so the wording depends on whose journal the event is from.
+     */
     private static String vote(NodeEvent e) {
         boolean received = e.node().equals(e.candidate());
         if (e.isGranted()) {

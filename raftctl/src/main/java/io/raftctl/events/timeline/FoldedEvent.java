@@ -17,7 +17,10 @@ import java.util.Objects;
  * @param events oldest first, and never empty
  */
 public record FoldedEvent(List<NodeEvent> events) {
-    /** The types that repeat, each with the fields in which its repetitions agree. */
+    /**
+     * The types of event that are folded. Two events of such a type count as repetitions if they
+     * agree in the listed fields, and in their node and term.
+     */
     private static final Map<EventType, List<String>> REPEATING = Map.of(
             EventType.SLOW_WRITE,
             List.of("step", "stepNode"),
@@ -42,7 +45,9 @@ public record FoldedEvent(List<NodeEvent> events) {
         events = List.copyOf(events);
     }
 
-    /** Folds the events, and sorts the result by the time of the last repetition. */
+    /**
+     * Groups each event with its repetitions, and sorts the groups by the time of their last event.
+     */
     public static List<FoldedEvent> of(List<NodeEvent> events) {
         Map<Object, List<NodeEvent>> groups = new LinkedHashMap<>();
         events.stream().sorted(Comparator.comparingLong(NodeEvent::timeMs)).forEach(e -> {
@@ -66,7 +71,10 @@ public record FoldedEvent(List<NodeEvent> events) {
                         fields.stream().map(name -> EventText.field(e, name)).toList());
     }
 
-    /** Returns an id that stays the same while repetitions come and go. */
+    /**
+     * Returns an id for this group of events. It stays the same when new repetitions are added or
+     * old ones are dropped.
+     */
     public String id() {
         return key(last()).toString();
     }
@@ -75,12 +83,18 @@ public record FoldedEvent(List<NodeEvent> events) {
         return events.get(events.size() - 1);
     }
 
-    /** Returns the details of the last event, and how often it happened. */
+    /**
+     * Describes the last event without naming its type, as {@link EventText#of} does, and adds how
+     * often it was repeated.
+     */
     public String detail() {
         return text(EventText.of(last()));
     }
 
-    /** Returns what the node did, and how often. */
+    /**
+     * Describes the last event as something that its node did, such as "took a snapshot up to index
+     * 6", and adds how often it was repeated.
+     */
     public String sentence() {
         return text(EventText.sentence(last()));
     }
@@ -89,7 +103,8 @@ public record FoldedEvent(List<NodeEvent> events) {
         if (last().is(EventType.SLOW_WRITE)) {
             return slowWrites();
         }
-        // A node counts timeouts and pre-votes itself, because it records only some of them.
+        // Do not add a count if the event already has one. A node records only some of its timeouts
+        // and pre-votes, and notes in each event how many there have been.
         boolean counted = last().times() > 1;
         return events.size() == 1 || counted
                 ? single

@@ -11,27 +11,43 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a network split.
+ * The end of a network split, as the nodes' event journals show it. There are two cases. If the
+ * leader was cut off and the others elected a new one, the <i>deposed</i> leader rejoins as a
+ * follower, and may have to drop uncommitted entries. If the leader kept its quorum, the followers
+ * that were cut off simply hear from it again.
  *
- * @param rejoined the event in which the deposed leader, or else the first follower, learned who
- *     leads now
- * @param repairs the events in which it, and the nodes on its side, replaced the end of their logs
- * @param caughtUp whether the deposed leader is known to have an entry of a later term
- * @param followers if the leader has stayed, the events in which the others heard it again
+ * @param rejoined the event in which the deposed leader, or else the first returning follower,
+ *     learned who leads now
+ * @param repairs the events in which the deposed leader, and the nodes on its side of the split,
+ *     replaced the end of their logs
+ * @param caughtUp whether the deposed leader is known to have received an entry of a later term, so
+ *     that {@code repairs} is complete
+ * @param followers if the leader kept its quorum, the events in which the returning followers heard
+ *     from it again. Otherwise it is empty.
  */
 public record HealedSplit(
         NodeEvent rejoined, List<NodeEvent> repairs, boolean caughtUp, List<NodeEvent> followers) {
-    /** A node that learns of an election within this time was not out of the winner's reach. */
+    /**
+     * A node that finds the leader within this time, after an election or after losing contact,
+     * does not count as having been cut off.
+     */
     private static final long REACH_MS = 1000;
 
-    /** Nodes that return within this time of each other were on one side. */
+    /**
+     * Followers that hear from the leader again within this time of the first one count as having
+     * been on the same side of one split.
+     */
     private static final long TOGETHER_MS = 3000;
 
     private HealedSplit(NodeEvent rejoined, List<NodeEvent> repairs, boolean caughtUp) {
         this(rejoined, repairs, caughtUp, List.of());
     }
 
-    /** Returns the healings of a term whose leader kept its quorum. */
+    /**
+     * Returns the splits that ended within one term, because followers that had lost contact with
+     * the leader heard from that same leader again. A loss of contact that a restart or a pause
+     * explains is no split.
+     */
     static List<HealedSplit> within(TermEvents term) {
         Map<String, NodeEvent> lost = new HashMap<>();
         List<List<NodeEvent>> sides = new ArrayList<>();
@@ -58,18 +74,22 @@ public record HealedSplit(
                 .toList();
     }
 
-    /** Returns the healing, or null unless the former leader was cut off and has come back. */
+    /**
+     * Returns the end of a split that deposed the leader before the election {@code next}. Returns
+     * null unless that leader was cut off while it kept running, and has since learned who leads
+     * now.
+     */
     static @Nullable HealedSplit of(
-            BetweenElections succession,
+            BetweenElections between,
             @Nullable WonElection next,
             NavigableMap<Long, TermEvents> terms) {
-        WonElection former = succession.former;
+        WonElection former = between.former;
         NodeEvent resigned = former.events().ofLeader(EventType.STEPPED_DOWN);
         if (next == null
                 || next.isTransfer()
                 || resigned == null
                 || "removed".equals(resigned.reason())
-                || succession.loss.fate() != null) {
+                || between.loss.fate() != null) {
             return null;
         }
         for (TermEvents term : terms.tailMap(former.term(), true).values()) {
@@ -78,8 +98,8 @@ public record HealedSplit(
                     return null;
                 }
                 if (e.is(EventType.LEADER_CHANGED) && e.leader() != null) {
-                    boolean late = succession.journals.timeMs(e) > next.timeMs() + REACH_MS;
-                    boolean split = succession.lackedLink() || late && succession.othersHadQuorum();
+                    boolean late = between.journals.timeMs(e) > next.timeMs() + REACH_MS;
+                    boolean split = between.lackedLink() || late && between.othersHadQuorum();
                     return split ? of(e, term) : null;
                 }
             }
@@ -91,7 +111,8 @@ public record HealedSplit(
         NodeEvent repair = term.first(e -> follows(e, rejoined)
                 && (e.is(EventType.LOG_TRUNCATED) || e.is(EventType.SNAPSHOT_INSTALLED)));
         if (repair != null && repair.is(EventType.LOG_TRUNCATED)) {
-            // The logs of one side fork at the same index.
+            // Find the other nodes that were on the deposed leader's side. They had the same
+            // uncommitted entries, so they truncated their logs at the same index.
             List<NodeEvent> side = term.all(e ->
                     e.is(EventType.LOG_TRUNCATED) && e.firstDropped() == repair.firstDropped());
             return new HealedSplit(rejoined, side, true);
@@ -107,7 +128,10 @@ public record HealedSplit(
         return e.node().equals(earlier.node()) && e.seq() > earlier.seq();
     }
 
-    /** Returns whether the healing stands for this event, which then needs no row of its own. */
+    /**
+     * Returns whether an event is part of this end of a split. A list that shows the split need not
+     * show that event separately.
+     */
     public boolean includes(NodeEvent e) {
         return e.term() == rejoined.term()
                 && (e.equals(rejoined)
@@ -118,7 +142,10 @@ public record HealedSplit(
                                 && followers.isEmpty());
     }
 
-    /** Returns text such as "n1 stepped down, n1 and n2 dropped 91 uncommitted entries". */
+    /**
+     * Describes how the split ended, such as "n1 stepped down, n1 and n2 dropped 91 uncommitted
+     * entries".
+     */
     public String detail() {
         if (!followers.isEmpty()) {
             List<String> nodes =

@@ -13,7 +13,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Knows which journals speak of a term, and who the voters were. */
+/**
+ * Answers which terms each node's event journal has events for, and who the voters were in each
+ * term. A journal may be missing or begin late, so the absence of an event proves something only
+ * where the journals are complete.
+ */
 final class JournalCoverage {
     private final NavigableMap<Long, TermEvents> terms;
     private final Map<String, Long> firstTerms = new HashMap<>();
@@ -21,10 +25,16 @@ final class JournalCoverage {
     private final Map<String, Long> firstStarts = new HashMap<>();
     private final NavigableMap<Long, NodeEvent> configurations = new TreeMap<>();
 
-    /** The configurations in each journal, by their positions there. */
+    /**
+     * For each node, the {@code config_changed} events in its journal, by their sequence numbers.
+     */
     private final Map<String, NavigableMap<Long, NodeEvent>> ownConfigurations = new HashMap<>();
 
-    /** The spans of each node's journal, by the last term whose leader they know. */
+    /**
+     * One map for each node, with the spans of its journal. A span is a part without a jump of the
+     * clock or dropped events. Its key is the last term in which it shows a leader. The newest span
+     * is also stored under Long.MAX_VALUE, so that a lookup of any term finds a span.
+     */
     private final List<NavigableMap<Long, JournalSpan>> spans = new ArrayList<>();
 
     JournalCoverage(NavigableMap<Long, TermEvents> terms) {
@@ -56,7 +66,8 @@ final class JournalCoverage {
             firstStarts.merge(e.node(), e.seq(), Math::min);
         } else if (e.is(EventType.CONFIG_CHANGED)) {
             ownConfigurations.computeIfAbsent(e.node(), node -> new TreeMap<>()).put(e.seq(), e);
-            // A node that catches up passes through old configurations.
+            // Keep the configuration with the highest log index for each term. The last one
+            // recorded may be older, because a node that catches up records old configurations too.
             configurations.merge(
                     e.term(), e, (one, other) -> index(one) > index(other) ? one : other);
         }
@@ -66,7 +77,10 @@ final class JournalCoverage {
         return Objects.requireNonNullElse(configuration.index(), 0L);
     }
 
-    /** Returns whether a node had yet to hear of a voter when it recorded an event. */
+    /**
+     * Returns whether the node that recorded {@code e} had a configuration without {@code voter} at
+     * that time. Returns false if its journal shows no configuration before the event.
+     */
     boolean lackedVoter(NodeEvent e, String voter) {
         NavigableMap<Long, NodeEvent> own = ownConfigurations.get(e.node());
         Map.Entry<Long, NodeEvent> last = own == null ? null : own.lowerEntry(e.seq());
@@ -80,14 +94,21 @@ final class JournalCoverage {
         return firstTerms.keySet();
     }
 
-    /** Returns the span of each journal that leads up to the election of this term. */
+    /**
+     * Returns one span (a part without a jump of the clock or dropped events) of each node's
+     * journal: the first in which the node knew a leader of this term or a later one, or else the
+     * newest.
+     */
     List<JournalSpan> spans(long term) {
         return spans.stream()
                 .map(byTerm -> Objects.requireNonNull(byTerm.ceilingEntry(term)).getValue())
                 .toList();
     }
 
-    /** Returns whether the node's journal records a start before this position. */
+    /**
+     * Returns whether the node's journal records a start of the node before the event with sequence
+     * number {@code seq}.
+     */
     boolean startedBefore(String node, long seq) {
         return firstStarts.getOrDefault(node, Long.MAX_VALUE) < seq;
     }
@@ -109,7 +130,10 @@ final class JournalCoverage {
                                 && lastTerms.getOrDefault(voter, 0L) > number);
     }
 
-    /** Returns a leader's voters, or all known nodes if no journal has its configuration. */
+    /**
+     * Returns the voters in the term of an election. If no journal records a configuration by then,
+     * it guesses: all nodes that have a journal, the winner, and those who voted for it.
+     */
     Set<String> voters(WonElection election) {
         Set<String> voters = voters(election.term());
         if (voters.isEmpty()) {

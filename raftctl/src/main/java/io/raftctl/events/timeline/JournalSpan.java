@@ -8,9 +8,17 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A part of one node's journal in which its clock did not jump and no event was dropped. */
+/**
+ * A part of one node's event journal in which the node's clock did not jump and no event was
+ * dropped. Within a span, times can be compared with each other, and nothing that the node recorded
+ * is missing.
+ */
 final class JournalSpan {
-    /** The events within this time of a {@code clock_jumped} event are already on the new clock. */
+    /**
+     * How long a node may take to notice a jump of its clock. The events up to this long before a
+     * {@code clock_jumped} event already have times from the new clock, and so belong to the new
+     * span. A timestamp that goes back by more than this also counts as a jump.
+     */
     private static final long JUMP_NOTICE_MS = 1000;
 
     final String node;
@@ -23,7 +31,11 @@ final class JournalSpan {
 
     private long memberSinceMs = Long.MAX_VALUE;
 
-    /** Whether a voter and a learner have shared the node's id, from each time on. */
+    /**
+     * For the time of each configuration change, whether the new configuration has both a voter and
+     * a learner with this node's id. That happens while a node with a new disk is replacing its
+     * former self.
+     */
     private final NavigableMap<Long, Boolean> sharesId = new TreeMap<>();
 
     private JournalSpan(List<NodeEvent> events, boolean jumped) {
@@ -79,8 +91,11 @@ final class JournalSpan {
     }
 
     /**
-     * Returns whether the span has events from before and from after this time. The journal of a
-     * learner says nothing about the voter that it is to replace.
+     * Returns whether the span shows what this member was doing at a time: it must have events from
+     * before and after that time, and the node must have joined the cluster by then.
+     *
+     * <p>It returns false while a voter and a learner share the node's id. The journal is then that
+     * of the learner, and says nothing about the voter that it will replace.
      */
     boolean covers(long timeMs) {
         Map.Entry<Long, Boolean> shared = sharesId.floorEntry(timeMs);
@@ -93,7 +108,7 @@ final class JournalSpan {
         return events.get(events.size() - 1);
     }
 
-    /** Returns when the node first knew the leader, by term. */
+    /** Returns, for each term, the time at which the node first knew that term's leader. */
     NavigableMap<Long, Long> followed() {
         return followed;
     }

@@ -15,26 +15,47 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When and how a leader was lost. Elections, outages and the dashboard all use this one date.
+ * Works out from the nodes' event journals when and how a leader was lost. The time of the loss is
+ * called its <i>date</i>. The list of elections, the outages and the dashboard all use this one
+ * date.
  *
- * <p>The nodes measure how long they had no leader, and the shortest measurement dates the loss.
- * Without one, the date is when the leader recorded its end, or a voter found that its process had
- * exited. Otherwise it is unknown.
+ * <p>Each node measures on its monotonic clock how long it had no leader, and records that when it
+ * finds the next one. The date is the time of the next election minus the shortest such
+ * measurement. Without a measurement, the date is when the leader recorded its own end, or when a
+ * voter found that the leader's process had exited. Otherwise it is unknown.
+ *
+ * <p>A node is <i>paused</i> while its process does not run, as in a long garbage collection. When
+ * it <i>wakes</i>, it reads the messages that waited in its sockets, which makes the leader seem to
+ * have been alive more recently than it was.
  */
 final class LeaderLoss {
-    /** A leader that wakes up steps down and records its pause within this time. */
+    /**
+     * How long after waking from a pause a node may take to record the pause and react to it, for
+     * example by stepping down. It also serves as the tolerance when times from different nodes are
+     * compared.
+     */
     static final long WAKING_MS = 2000;
 
     final WonElection former;
     final Set<String> voters;
 
-    /** When each voter last heard from the leader, unless it has heard from it again. */
+    /**
+     * For each voter that has lost contact with the leader, when it last heard from the leader. A
+     * voter that hears from the leader again is removed.
+     */
     private final Map<String, Long> contacts = new HashMap<>();
 
-    /** The voters whose last contact may be an old message, which they read as they woke up. */
+    /**
+     * The voters that had just woken from a pause when they last heard from the leader. What they
+     * heard may have been an old message, so {@link #contacts} has the start of their pause
+     * instead.
+     */
     private final Set<String> woken = new HashSet<>();
 
-    /** How long each node that knew this leader was without one, until it found the next. */
+    /**
+     * For the leader and each voter that followed it, how many ms that node was without a leader
+     * until it found the next one, by its own measurement.
+     */
     private final Map<String, Long> measured = new HashMap<>();
 
     private final AlignedJournals journals;
@@ -77,14 +98,20 @@ final class LeaderLoss {
         return e.is(EventType.LEADER_CHANGED) && e.leader() != null;
     }
 
-    /** A learner is no witness. No quorum waits for it, so its messages may be long delayed. */
+    /**
+     * Returns whether a node's measurement may be used to date the loss. That holds for the voters
+     * and the leader itself. It does not hold for a learner: no quorum waits for a learner, so the
+     * leader's messages may reach it much later.
+     */
     private boolean isWitness(String node) {
         return voters.contains(node) || node.equals(former.leader());
     }
 
     private void readMeasurement(String node, WonElection election) {
         NodeEvent found = election.events().first(e -> e.node().equals(node) && findsLeader(e));
-        // Behind a split, a leader and its followers may go on until after the election.
+        // Ignore a node that may have been on the old leader's side of a network split: it did not
+        // vote for the winner, and the old leader stepped down only when it saw the newer term.
+        // Such a node may have had a leader until after the election.
         boolean ledOn = end != null
                 && "newer_term".equals(end.reason())
                 && !election.votes().contains(node);
@@ -127,7 +154,8 @@ final class LeaderLoss {
                 contacts.put(e.node(), Math.max(electedMs(), pausedMs));
                 woken.add(e.node());
             }
-            // A removed leader hands over as it leaves.
+            // The leader has certainly ended if its process has exited, or if it was removed from
+            // the voters and asked for this election as it left.
             boolean gone = e.isLeaderGone() || isRemoved() && e.isTransfer();
             goneMs = gone ? (Long) (e.timeMs() - silentMs) : goneMs;
         }
@@ -137,14 +165,16 @@ final class LeaderLoss {
         return former.timeMs() - journals.ahead(former.leader());
     }
 
-    /** Returns the date of the loss, or null if the journals do not decide it. */
+    /** Returns the time at which the leader was lost, or null if the journals do not show it. */
     private @Nullable Long date() {
         Long recordedMs = recordedMs();
         Long ms = next == null || next.skipsLeaderSince(former) ? null : leaderlessMs(next);
         if (next == null || ms == null) {
             return recordedMs;
         }
-        // A message can arrive long after its sender has stopped leading.
+        // The measurement says when a node last heard from the leader, but a message can arrive
+        // long after its sender has stopped leading. So prefer the recorded end if that is clearly
+        // earlier, except after a handover.
         long heardMs = next.timeMs() - ms;
         boolean handedOver = isTransfer() && end != null && "handed_over".equals(end.reason());
         return recordedMs != null && !handedOver && recordedMs + WAKING_MS < heardMs
@@ -152,7 +182,12 @@ final class LeaderLoss {
                 : (Long) heardMs;
     }
 
-    /** Returns the time without a leader. A short one is in the log, so all nodes show the same. */
+    /**
+     * Returns how long the cluster had no leader before an election, or null if unknown. For a
+     * quick election, it prefers the time from the winner's report. That report is in the Raft log,
+     * so the result is the same whichever journals are available. Otherwise it uses the nodes'
+     * measurements.
+     */
     private @Nullable Long leaderlessMs(WonElection election) {
         Long measuredMs = measuredMs(election);
         Long promptMs = election.waitedMs(this::isFresh);
@@ -163,9 +198,15 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns the shortest time that a node had no leader. Returns null if none took part in the
-     * election, or if the leader is known to have gone on without them. The same holds if the
-     * leader won again, and its journal does not tell for how long it had gone on.
+     * Returns the shortest time that any node measured without a leader. Returns null if the
+     * measurements cannot be trusted, which is so in three cases:
+     *
+     * <ul>
+     *   <li>None of the nodes that measured voted for the winner.
+     *   <li>The old leader made no measurement, and is known to have gone on leading after those
+     *       nodes lost contact with it.
+     *   <li>The old leader won again, and its journal does not show when its previous term ended.
+     * </ul>
      */
     private @Nullable Long measuredMs(WonElection election) {
         if (Collections.disjoint(measured.keySet(), election.votes())) {
@@ -181,8 +222,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether the date is only the start of its witnesses' pause, through which the leader
-     * may have gone on with the other voters. Only the leader's journal could tell.
+     * Returns whether the date is only the earliest time at which the leader can have been lost.
+     * That is so if every node that measured the time without a leader was paused at the date,
+     * while a majority of the voters was not. The leader may have gone on with that majority, and
+     * only its own journal, which shows no end, could tell for how long.
      */
     boolean isOnlyABound() {
         Long ms = dateMs;
@@ -198,7 +241,10 @@ final class LeaderLoss {
         return pauseBefore(node, ms + WAKING_MS) != null;
     }
 
-    /** Returns when a voter was last stopped while it still followed this leader, or 0. */
+    /**
+     * Returns the latest time at which a voter was shut down while it still followed this leader,
+     * or 0 if none was. The leader was still leading at about that time.
+     */
     private long followedMs() {
         Set<String> following = new HashSet<>();
         long lastMs = 0;
@@ -216,15 +262,24 @@ final class LeaderLoss {
         return lastMs;
     }
 
-    /** Returns whether a voter's last message came from this leader, and had not waited. */
+    /**
+     * Returns whether a voter's last contact shows when this leader was last alive: the message
+     * came from this leader, and had not waited in a socket while the voter was paused.
+     */
     private boolean isFresh(WonElection.Contact contact) {
         return former.leader().equals(contact.leader()) && !woken.contains(contact.node());
     }
 
-    /** Returns when the leader recorded its end or was found to have exited, or null. */
+    /**
+     * Returns the time of the loss according to single events, without the nodes' measurements:
+     * when the leader stepped down, stopped, was paused or was removed, or when a voter found that
+     * its process had exited. Returns null if no event shows it.
+     */
     private @Nullable Long recordedMs() {
         if (end == null && next != null && contacts.isEmpty()) {
-            // A removed leader takes its journal along, and leaves as soon as that is committed.
+            // Nobody recorded the loss. If the leader was removed, its journal is no longer
+            // available, and it left as soon as its removal was committed. So use the time of the
+            // removal, if there was one.
             return removedMs;
         }
         Long ms = end == null || end.is(EventType.STARTED) || mayHavePaused()
@@ -235,7 +290,9 @@ final class LeaderLoss {
     }
 
     /**
-     * Moves a time up to the last contact of the next leader's voters, in case a clock is behind.
+     * Returns the later of {@code leaderMs} and the last time at which one of the next leader's
+     * voters heard from this leader. The leader was still alive then, so an earlier time can only
+     * come from a clock that is behind.
      */
     private long afterLastContact(long leaderMs) {
         return next == null
@@ -246,7 +303,10 @@ final class LeaderLoss {
                         .reduce(leaderMs, Math::max);
     }
 
-    /** Returns the start of a pause from which the node had just woken at this time, or null. */
+    /**
+     * Returns when a pause of the node began, if the node was paused at {@code timeMs} or had woken
+     * at most {@link #WAKING_MS} before. Otherwise it returns null.
+     */
     private @Nullable Long pauseBefore(String node, long timeMs) {
         return journals.faults(node, timeMs - WAKING_MS, timeMs).stream()
                 .filter(fault -> fault.kind() == Kind.PAUSED && fault.fromMs() < timeMs)
@@ -256,8 +316,9 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether a 1.0.0 leader, which records no pause, stepped down long after it fell
-     * silent.
+     * Returns whether the leader was probably paused although its journal does not say so. Release
+     * 1.0.0 records no pauses, and is recognized by its lack of {@code quorum_changed} events. The
+     * sign of a pause is that the leader stepped down long after the voters last heard from it.
      */
     private boolean mayHavePaused() {
         return former.events().ofLeader(EventType.QUORUM_CHANGED) == null
@@ -286,7 +347,10 @@ final class LeaderLoss {
         return next != null && next.isTransfer();
     }
 
-    /** Returns when the leader was lost, or else its last sign of life. */
+    /**
+     * Returns when the leader was lost. If that is unknown, it returns the last time at which the
+     * leader is known to have been alive.
+     */
     long timeMs() {
         if (dateMs != null) {
             return dateMs;
@@ -296,7 +360,7 @@ final class LeaderLoss {
                 : contacts.values().stream().reduce(aliveMs, Math::max);
     }
 
-    /** Returns the interval that this loss ends. */
+    /** Returns the period in which this leader led, from its election to its loss. */
     Leadership leadership() {
         boolean ended = next != null || isCertain() || !contacts.isEmpty();
         String source = contacts.entrySet().stream()
@@ -314,7 +378,10 @@ final class LeaderLoss {
                 fate() != null && !isTransfer());
     }
 
-    /** Returns when commits stopped. A leader outlives its quorum by an election timeout. */
+    /**
+     * Returns about when the leader could last commit. That can be before the loss, because a
+     * leader notices that it has lost its quorum only after an election timeout.
+     */
     long lastCommitMs() {
         return quorumLost == null || reports.isEmpty()
                 ? timeMs()
@@ -323,7 +390,10 @@ final class LeaderLoss {
                         afterLastContact(quorumLost.timeMs()) - reports.get(0).electionTimeoutMs());
     }
 
-    /** Returns whether the leader's journal, or enough of the voters', shows the loss. */
+    /**
+     * Returns whether the leader was certainly lost: the date is known, the leader's journal shows
+     * its end, or so many voters have lost contact with it that the rest are no majority.
+     */
     boolean isCertain() {
         return isDated()
                 || end != null
@@ -335,7 +405,11 @@ final class LeaderLoss {
         return contacts.keySet();
     }
 
-    /** Returns what happened to the leader itself, or null if nothing shows a fault of its own. */
+    /**
+     * Returns the fault of the leader itself that ended its leadership, such as being down, stopped
+     * or paused. Returns null if the journals show none, for example because it handed over or lost
+     * its voters.
+     */
     @Nullable
     Kind fate() {
         if (end == null && isRemoved() && goneMs != null) {
@@ -360,12 +434,19 @@ final class LeaderLoss {
         return mayHavePaused() ? Kind.SILENT : null;
     }
 
-    /** Returns whether the leader was no voter, and so won only to commit its own removal. */
+    /**
+     * Returns whether the leader was not among the voters of its own term, and no removal during
+     * that term is recorded. Such a node was elected only to commit the configuration that removes
+     * it, so its departure is no fault.
+     */
     private boolean hadToLeave() {
         return !isRemoved() && !voters.contains(former.leader());
     }
 
-    /** Returns whether the leader soon asked for pre-votes, which shows that it still ran. */
+    /**
+     * Returns whether the leader campaigned for a later term within a few seconds of its loss. That
+     * shows that its process was still running.
+     */
     private boolean campaignedAtOnce() {
         return journals.after(former.term())
                 .filter(e -> former.leader().equals(e.candidate()))
@@ -373,7 +454,11 @@ final class LeaderLoss {
                 .anyMatch(ms -> ms != null && ms <= 2 * WAKING_MS);
     }
 
-    /** Returns how long after the loss an event was. A voter's wait tells that without a clock. */
+    /**
+     * Returns how many ms after the loss an event happened, or null if unknown. If the event's
+     * timestamp cannot be trusted, it uses the time for which the event's node had not heard from
+     * the leader, which needs no comparison of clocks.
+     */
     private @Nullable Long sinceLoss(NodeEvent e) {
         if (journals.has(e)) {
             return journals.timeMs(e) - timeMs();
@@ -381,7 +466,10 @@ final class LeaderLoss {
         return former.leader().equals(e.leader()) ? e.silentMs() : null;
     }
 
-    /** Returns the voters whose silence made a running leader step down. */
+    /**
+     * Returns the voters that stopped answering the leader, and so made it lose its quorum. The
+     * list is empty if the leader had a fault of its own.
+     */
     List<String> silent() {
         return quorumLost == null || fate() != null ? List.of() : quorumLost.silent();
     }

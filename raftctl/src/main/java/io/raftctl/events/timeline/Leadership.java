@@ -9,13 +9,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interval in which a node led.
+ * The period in which a node was the leader, as far as the nodes' event journals show it.
  *
- * @param fromMs when it is first known to have led
- * @param toMs when it was lost, or else its last sign of life. Null if nothing shows a loss.
- * @param clock the node by whose clock {@code toMs} is given
- * @param dated whether the journals decide when it was lost
- * @param failed whether the node itself failed, rather than gave way or lost its voters
+ * @param fromMs the earliest time at which the node is known to have led
+ * @param toMs when its leadership ended, or the last time that it was known to be alive if that is
+ *     unknown. It is null if nothing shows that the leadership has ended.
+ * @param clock the node from whose clock {@code toMs} is taken
+ * @param dated whether {@code toMs} is the actual end, and not just the last sign of life
+ * @param failed whether the node itself failed, as opposed to handing over or losing its voters
  */
 public record Leadership(
         String node,
@@ -25,7 +26,11 @@ public record Leadership(
         String clock,
         boolean dated,
         boolean failed) {
-    /** Returns what the timeouts show of a leader whose election has left the journals. */
+    /**
+     * Returns the most recent leader that any node's election timeout mentions, with a period of 1
+     * ms that ends when that node last heard from it. This is the fallback if the journals are so
+     * short that they no longer contain any election.
+     */
     static Optional<Leadership> lastHeard(Collection<NodeEvent> events) {
         List<Leadership> heard = new ArrayList<>();
         for (NodeEvent e : events) {

@@ -50,27 +50,42 @@ public record NodeEvent(
                 || is(EventType.CLOCK_JUMPED);
     }
 
-    /** Returns this event with the time of another clock. */
+    /**
+     * Returns a copy of this event with another timestamp, such as one that is converted to another
+     * node's clock.
+     */
     NodeEvent at(long otherMs) {
         return otherMs == timeMs ? this : new NodeEvent(otherMs, node, seq, type, term, fields);
     }
 
-    /** Returns the event's time, or that of the election which the node has only learned of. */
+    /**
+     * Returns when the reported thing happened. That is the event's own time, except if the node
+     * only learned of an election afterwards: then it is the time of that election.
+     */
     long happenedMs() {
         return numberOr("electedMs", timeMs);
     }
 
-    /** Returns the leader. In a timeout or a vote, it is the last one that the node heard. */
+    /**
+     * Returns the leader that the event names. In an election timeout or a vote, that is the last
+     * leader from which the node had heard.
+     */
     public @Nullable String leader() {
         return text("leader");
     }
 
-    /** Returns the last leader that the winner of an election had heard. */
+    /**
+     * For the result of an election, returns the last leader from which the winner had heard before
+     * it campaigned.
+     */
     public @Nullable String heard() {
         return text("heard");
     }
 
-    /** Returns for how long the node had heard no leader. */
+    /**
+     * For an election timeout, a vote or the result of an election, returns for how long the node
+     * had not heard from a leader.
+     */
     public @Nullable Long silentMs() {
         return number("silentMs");
     }
@@ -125,7 +140,11 @@ public record NodeEvent(
         return text("from");
     }
 
-    /** Returns the new role, the successor of a leader, or the receiver of a snapshot. */
+    /**
+     * Returns the field {@code to}, whose meaning depends on the event: the new role in
+     * {@code role_changed}, the successor or the node with the newer term in {@code stepped_down},
+     * and the receiver in {@code snapshot_sent}.
+     */
     public @Nullable String to() {
         return text("to");
     }
@@ -195,7 +214,10 @@ public record NodeEvent(
         return number("totalUs");
     }
 
-    /** Returns how often a timeout or a pre-vote has occurred in a row. */
+    /**
+     * Returns how many times in a row this election timeout or pre-vote has occurred, or 1 if the
+     * event has no count. A node records only some of the repetitions.
+     */
     long times() {
         return numberOr("times", 1);
     }
@@ -218,18 +240,24 @@ public record NodeEvent(
         return number("raisedFeatureLevel");
     }
 
-    /** Returns the number of entries in a {@code log_truncated} event. */
+    /** Returns the number of log entries that a {@code log_truncated} event reports as dropped. */
     long dropped() {
         return numberOr("to", 0) - firstDropped() + 1;
     }
 
-    /** Returns how long the node had no leader, by its monotonic clock. Older releases lack it. */
+    /**
+     * For an event in which a node finds a leader, returns how long it had been without one,
+     * measured on its monotonic clock. Releases up to 1.2.0 do not record that.
+     */
     @Nullable
     Long leaderlessMs() {
         return number("leaderlessMs");
     }
 
-    /** Returns the faults that a {@code quorum_changed} event lists. */
+    /**
+     * Returns the problems of voters that a leader lists in a {@code quorum_changed} event: which
+     * are silent, have a stalled or full disk, or lag behind.
+     */
     List<OutageFactor> voterFaults() {
         List<OutageFactor> all = new ArrayList<>();
         silent().forEach(id -> all.add(new OutageFactor(id, Kind.SILENT)));

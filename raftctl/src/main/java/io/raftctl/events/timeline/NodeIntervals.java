@@ -12,15 +12,27 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The intervals in which a node was of no use, according to one span of its own journal. */
+/**
+ * Derives from a node's own event journal the intervals of time in which the node could not do its
+ * part: it was down, stopped or paused, its disk was stalled or full, or its log was damaged or
+ * being rebuilt. The events must come from a part of the journal in which the node's clock did not
+ * jump.
+ */
 final class NodeIntervals {
-    /** A node reports a stalled disk when a write has taken at least this long. */
+    /**
+     * A node reports a stalled disk only when a write has taken at least this long, so the stall is
+     * taken to have begun this long before the report.
+     */
     private static final long STALL_NOTICE_MS = 2000;
 
     private final Map<Kind, Long> open = new EnumMap<>(Kind.class);
     private final Map<Kind, NavigableMap<Long, Fault>> faultsByEnd = new EnumMap<>(Kind.class);
 
-    /** One interval. A crash is dated from the last event before it. */
+    /**
+     * One interval in which the node had a fault. {@code toMs} is Long.MAX_VALUE if the journal
+     * shows no end. A crash leaves no event, so the node counts as down from its last event before
+     * the restart.
+     */
     record Fault(Kind kind, long fromMs, long toMs) {}
 
     NodeIntervals(List<NodeEvent> events) {
@@ -36,7 +48,9 @@ final class NodeIntervals {
             } else if (e.is(EventType.STOPPING)) {
                 absence = Kind.STOPPED;
             } else if (absence != Kind.STOPPED) {
-                // A node whose events are being left out may have run for much longer.
+                // If the next event is a start, the node counts as down since this event. But after
+                // several failed campaigns, a node records only a few of its further attempts, so
+                // it may have run much longer. It then counts only as silent.
                 absence = e.times() >= Campaign.LAST_COUNTED_ATTEMPT ? Kind.SILENT : Kind.DOWN;
             }
             read(e);
@@ -80,7 +94,7 @@ final class NodeIntervals {
                 .putIfAbsent(fault.toMs, fault);
     }
 
-    /** Returns the faults that overlap this time. */
+    /** Returns the faults that overlap the time from {@code fromMs} to {@code toMs}. */
     List<Fault> faults(long fromMs, long toMs) {
         List<Fault> found = new ArrayList<>();
         for (NavigableMap<Long, Fault> ofKind : faultsByEnd.values()) {

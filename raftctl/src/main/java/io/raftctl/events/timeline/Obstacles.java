@@ -17,21 +17,49 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what kept the voters from having a leader. If one did not answer another, its own journal
- * decides why: it was down, paused or stalled, or else it ran, and the link between the two was at
- * fault.
+ * Finds the faults that kept the voters from having a leader, between the loss of one leader and
+ * the next election. Each fault is an {@link OutageFactor}, such as "n2 was down" or "n1 was cut
+ * off from n3". The evidence is the nodes' event journals. The constructor works in four steps:
+ *
+ * <ol>
+ *   <li>Collect the faults that are recorded directly: what happened to the lost leader, and the
+ *       times in which a voter's own journal shows it down, paused or with a faulty disk.
+ *   <li>Find the requests that got no answer: the heartbeats that the leader sent before it lost
+ *       its quorum, and the candidates' requests for pre-votes.
+ *   <li>Explain each missing answer by the journal of the node that did not answer. If that shows a
+ *       fault, the fault is the reason. If there is no journal for that time, the node is merely
+ *       <i>silent</i>, unless another of its faults is known. If the journals show that both nodes
+ *       were running, the link between them was broken.
+ *   <li>Blame the broken links on as few nodes as possible, which count as <i>cut off</i>.
+ * </ol>
+ *
+ * <p>For example, the leader n1 gets no answers from n2 and n3, and steps down. n2's journal shows
+ * that it was stopped. n3's journal shows that it was running and campaigning, without an answer
+ * from n1. The result is "n2 was stopped" and "n1 was cut off from n3".
+ *
+ * <p>Step 3 has one difficulty. A node does not record a pause of 2 s or less, and such a pause
+ * looks just like a broken link. So a link is blamed only if, for {@link #BRIEF_MS} after the
+ * request, neither node answered the other and neither had a fault.
+ *
+ * <p>{@link #all} returns the faults that were found, {@link #first} those that began the outage,
+ * and {@link #overcome} those whose end allowed the next election.
  */
 final class Obstacles {
     /**
-     * An answer may be this late, and a node that has just started may take this long to connect.
+     * How long an answer may take before it counts as missing. A node that has just started or
+     * recovered also gets this long to connect to its peers.
      */
     private static final long SETTLING_MS = 900;
 
-    /** The longest pause that a node does not record, plus the wait for its next campaign. */
+    /**
+     * The longest silence that an unrecorded pause can explain: the longest pause that a node does
+     * not record, plus the wait for its next campaign.
+     */
     private static final long BRIEF_MS = 4000;
 
     /**
-     * The faults that explain a silence. After a vote, a node sends nothing until its fsync ends.
+     * The faults that explain why a node did not answer. A stalled disk is among them, because a
+     * node that has voted sends nothing until its vote is fsynced.
      */
     private static final Set<Kind> ABSENT = Set.of(
             Kind.DOWN, Kind.STOPPED, Kind.PAUSED, Kind.SILENT, Kind.DISK_STALLED, Kind.DAMAGED);
@@ -40,9 +68,12 @@ final class Obstacles {
     private final AlignedJournals journals;
     private final long fromMs;
     private final long toMs;
+    /** The faults that were found, in the order of their discovery. */
     private final Set<OutageFactor> found = new LinkedHashSet<>();
+    /** The faults from the voters' own journals that ended by the time of the next election. */
     private final Set<OutageFactor> over = new LinkedHashSet<>();
-    private final Map<String, Set<String>> apart = new TreeMap<>();
+    /** For each node, the peers to which its link was broken. {@link #blameLinks} empties it. */
+    private final Map<String, Set<String>> brokenLinks = new TreeMap<>();
 
     Obstacles(LeaderLoss loss, AlignedJournals journals, JournalCoverage coverage, long toMs) {
         this.loss = loss;
@@ -61,8 +92,10 @@ final class Obstacles {
                 && loss.silent().stream()
                         .anyMatch(voter ->
                                 spokeSoon(loss.former.leader(), voter, loss.lastCommitMs()))) {
-            // The leader has missed even a voter that was there, so it may have paused itself.
-            apart.clear();
+            // The leader lost all other voters at once, yet one of them was in contact with it
+            // again moments later. The leader itself may have had a pause that was too short to be
+            // recorded. So blame neither its links nor the voters that answered again.
+            brokenLinks.clear();
             found.removeIf(factor -> factor.kind() == Kind.SILENT
                     && spokeSoon(loss.former.leader(), factor.node(), loss.lastCommitMs()));
         }
@@ -76,8 +109,13 @@ final class Obstacles {
     }
 
     /**
-     * Adds the faults in a voter's own journal. A long gap before a start counts, because a running
-     * voter without a leader soon records something.
+     * Collects the faults that a voter's own journal shows. A fault goes into {@link #found} if it
+     * lasted for at least {@link Outage#SHORTEST_MS} of the time without a leader. It goes into
+     * {@link #over} if it ended by the election, and either lasted that long or ended only just
+     * before.
+     *
+     * <p>A long gap in the journal before a start counts as time in which the voter was down,
+     * because a running voter without a leader would soon have recorded something.
      */
     private void readFaults(String voter) {
         for (Fault fault : journals.faults(voter, fromMs, toMs)) {
@@ -97,8 +135,10 @@ final class Obstacles {
     }
 
     /**
-     * Adds the voters that ignored a campaign. Between two recorded attempts, a journal has an
-     * answer from every voter that kept answering.
+     * Finds the voters that did not answer a candidate's requests for pre-votes, and has
+     * {@link #unanswered} explain each. A journal leaves out most repeated answers, but between two
+     * recorded attempts it has one from every voter that kept answering. So a voter without one did
+     * not answer. Also adds the voters that refused because of a stalled disk or a lost log.
      */
     private void readCampaigns(JournalCoverage coverage) {
         NodeEvent attempt = null;
@@ -138,9 +178,15 @@ final class Obstacles {
         return Math.max(fromMs, loss.lastCommitMs() + SETTLING_MS);
     }
 
+    /**
+     * Explains why {@code voter} did not answer by {@code dueMs} a request that {@code asker} sent
+     * at {@code askedMs}. It records either a fault of the voter or a broken link, or nothing if
+     * the journals leave the reason open.
+     */
     private void unanswered(String asker, String voter, long askedMs, long dueMs) {
         Kind absence = absence(voter, askedMs, dueMs);
-        // A node that has just come back may have asked before it was connected.
+        // The missing answer is evidence only if the asker itself was working. A node that has just
+        // come back may have asked before it was connected.
         boolean asked = absence(asker, askedMs, dueMs) == null;
         if (absence != null && (asked || absence != Kind.SILENT)) {
             found.add(new OutageFactor(voter, absence));
@@ -148,15 +194,19 @@ final class Obstacles {
                 && !spokeSoon(asker, voter, askedMs)
                 && !failsSoon(asker, askedMs)
                 && !failsSoon(voter, askedMs)) {
-            apart.computeIfAbsent(asker, node -> new TreeSet<>()).add(voter);
-            apart.computeIfAbsent(voter, node -> new TreeSet<>()).add(asker);
+            brokenLinks.computeIfAbsent(asker, node -> new TreeSet<>()).add(voter);
+            brokenLinks.computeIfAbsent(voter, node -> new TreeSet<>()).add(asker);
         }
     }
 
     /**
-     * Returns whether one node answered the other soon after a silence. The journals then do not
-     * decide between the link and a pause that was too short to be recorded. If the journal of
-     * {@code other} is missing, an answer that was sent to it may have arrived, and so counts.
+     * Returns whether either node answered the other's request for a vote or pre-vote within
+     * {@link #BRIEF_MS} after the time {@code silentMs}. If so, the silence may have been a pause
+     * that was too short to be recorded, and the link must not be blamed.
+     *
+     * <p>Normally the answer must have been recorded by its receiver. If {@code other} has no
+     * journal for that time, it is enough that {@code one} sent an answer, because that may have
+     * arrived.
      */
     private boolean spokeSoon(String one, String other, long silentMs) {
         boolean missing = !journals.covers(other, silentMs);
@@ -168,15 +218,20 @@ final class Obstacles {
     }
 
     /**
-     * Returns whether a node failed too soon to show that its link works. A stall may also be dated
-     * late.
+     * Returns whether a node had a fault that stops its answers within {@link #BRIEF_MS} after a
+     * time. Its link must then not be blamed for a silence at that time: the node had no chance to
+     * show that the link works, and a stalled disk may have begun earlier than its journal says.
      */
     private boolean failsSoon(String node, long timeMs) {
         return journals.faults(node, timeMs, timeMs + BRIEF_MS).stream()
                 .anyMatch(fault -> ABSENT.contains(fault.kind()));
     }
 
-    /** Returns why a node did not answer, or null if its journal shows that it ran. */
+    /**
+     * Returns the fault that kept a node from answering between {@code askedMs} and {@code dueMs}.
+     * Returns SILENT if the node has no journal for that time, and null if its journal shows that
+     * it was running.
+     */
     private @Nullable Kind absence(String node, long askedMs, long dueMs) {
         return journals.faults(node, askedMs - SETTLING_MS, dueMs).stream()
                 .map(Fault::kind)
@@ -186,21 +241,23 @@ final class Obstacles {
     }
 
     /**
-     * Blames the broken links on as few nodes as it can, by taking the one with the most broken
-     * links in turn.
+     * Turns the broken links into faults of as few nodes as it can. It reports the node with the
+     * most broken links as cut off, removes those links, and repeats. In a tie, it picks the former
+     * leader. For example, broken links from n1 to n2 and from n1 to n3 become "n1 was cut off from
+     * n2 and n3".
      */
     private void blameLinks() {
-        while (!apart.isEmpty()) {
+        while (!brokenLinks.isEmpty()) {
             Map.Entry<String, Set<String>> worst = Collections.max(
-                    apart.entrySet(),
+                    brokenLinks.entrySet(),
                     Comparator.<Map.Entry<String, Set<String>>>comparingInt(
                                     links -> links.getValue().size())
                             .thenComparing(links -> links.getKey().equals(loss.former.leader())));
             String node = worst.getKey();
             found.add(new OutageFactor(node, Kind.CUT_OFF, List.copyOf(worst.getValue())));
-            apart.remove(node);
-            apart.values().forEach(peers -> peers.remove(node));
-            apart.values().removeIf(Set::isEmpty);
+            brokenLinks.remove(node);
+            brokenLinks.values().forEach(peers -> peers.remove(node));
+            brokenLinks.values().removeIf(Set::isEmpty);
         }
     }
 
@@ -208,7 +265,11 @@ final class Obstacles {
         return List.copyOf(found);
     }
 
-    /** Returns the fault of the leader, or those of the last voters that it lost. */
+    /**
+     * Returns the faults that began the outage. If the leader itself failed, that is its fault. If
+     * it lost its quorum, these are the faults of the last voters that it lost, or of its links to
+     * them. Voters that had been silent earlier only prolonged the outage.
+     */
     List<OutageFactor> first() {
         String leader = loss.former.leader();
         if (loss.fate() != null) {
@@ -218,7 +279,9 @@ final class Obstacles {
                     .toList();
         }
         if (loss.silent().isEmpty() && loss.isCertain()) {
-            // The leader gave way, as in a transfer, and these faults left it without a successor.
+            // The leader stepped down without a fault or a lost quorum, as in a transfer. The
+            // outage then began with the faults that kept a successor from winning: broken links,
+            // and the faults that voters had at that moment.
             return found.stream()
                     .filter(factor -> factor.kind() == Kind.CUT_OFF
                             || journals.faults(factor.node(), fromMs, fromMs + SETTLING_MS).stream()
@@ -244,11 +307,13 @@ final class Obstacles {
         if (!ofVoters.isEmpty() || loss.silent().isEmpty()) {
             return ofVoters;
         }
-        // A leader with a fault of its own is no witness to its links.
+        // Nothing explains the voters' silence. If the leader had a fault of its own, such as a
+        // stalled disk, blame that, because it may be why the leader heard no answers.
         List<OutageFactor> own = found.stream()
                 .filter(factor -> factor.node().equals(leader) && ABSENT.contains(factor.kind()))
                 .toList();
-        // Otherwise either end may have paused, too briefly for its journal.
+        // Otherwise say only that the leader got no answer. Either it or the voters may have had a
+        // pause that was too short to be recorded.
         return !own.isEmpty()
                 ? own
                 : List.of(new OutageFactor(leader, Kind.UNANSWERED, loss.silent()));
@@ -258,7 +323,11 @@ final class Obstacles {
         return factor.node().equals(one) && factor.peers().contains(other);
     }
 
-    /** Returns the faults that had ended for the voters who elected the next leader. */
+    /**
+     * Returns the faults whose end allowed the next election. They are faults of nodes that voted
+     * for the winner: a recorded fault that ended in time, a silence that ended with the vote, or a
+     * broken link between the winner and one of its voters, which must have worked again.
+     */
     List<OutageFactor> overcome(WonElection next) {
         List<OutageFactor> ended = new ArrayList<>(over);
         for (OutageFactor factor : found) {

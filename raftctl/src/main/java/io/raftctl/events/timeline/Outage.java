@@ -13,13 +13,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time in which nothing could commit, with or without a leader.
+ * A period in which the cluster could not commit anything, because it had no leader or its leader
+ * could not commit.
  *
- * @param timeMs when it began. If the length is unknown, it may have begun later.
+ * @param timeMs when the outage began. If its length is unknown, it may have begun later than this.
  * @param term the term in which it began
- * @param began what took the leader or the quorum, or empty if unknown
- * @param prolonged the other faults during the outage, including older ones
- * @param end null if no journal records an end
+ * @param began the faults that cost the cluster its leader or its quorum, or empty if unknown
+ * @param prolonged the other faults during the outage, including those that were there before it
+ * @param end how it ended, or null if no node's journal records an end
  */
 public record Outage(
         long timeMs,
@@ -27,17 +28,23 @@ public record Outage(
         List<OutageFactor> began,
         List<OutageFactor> prolonged,
         @Nullable End end) {
-    /** Anything shorter is an ordinary change of leader, or a slow write. */
+    /**
+     * The shortest outage that is reported. Anything shorter counts as an ordinary change of
+     * leader, or as a slow write.
+     */
     static final long SHORTEST_MS = 3000;
 
-    /** An outage that begins within this time after another continues it. */
+    /**
+     * If an outage begins within this time of the previous one's end, the two are reported as one.
+     */
     private static final long RESPITE_MS = 1000;
 
     /**
      * The end of an outage.
      *
      * @param durationMs the length of the outage, or null if unknown
-     * @param by the faults that ended, and the election if there was one
+     * @param by what ended it: the faults from which nodes recovered, and the election if there was
+     *     one
      */
     public record End(long timeMs, long term, @Nullable Long durationMs, List<OutageFactor> by) {}
 
@@ -53,12 +60,18 @@ public record Outage(
         return end == null ? null : end.durationMs;
     }
 
-    /** Returns whether it began in this term, ended in it, or lasted through it. */
+    /**
+     * Returns whether the outage began in the term {@code other}, ended in it, or lasted through
+     * it.
+     */
     public boolean touches(long other) {
         return term <= other && (end == null || other <= end.term);
     }
 
-    /** Returns the story as lines of text by their labels. */
+    /**
+     * Describes the outage for the operator. The keys are labels such as "began" and "ended", in
+     * the order in which to print them, and each value is the text for that label.
+     */
     public Map<String, String> story() {
         Long ms = durationMs();
         Map<String, String> lines = new LinkedHashMap<>();
@@ -79,19 +92,27 @@ public record Outage(
                 : factors.stream().map(text).distinct().collect(Collectors.joining("; "));
     }
 
-    /** Returns whether it lasted long enough to be listed, or may have. */
+    /**
+     * Returns whether the outage should be reported: it lasted for at least {@link #SHORTEST_MS},
+     * or may have, because its end or its exact length is unknown.
+     */
     boolean isNotable() {
         return end == null
                 || Objects.requireNonNullElse(end.durationMs, Math.abs(end.timeMs - timeMs))
                         >= SHORTEST_MS;
     }
 
-    /** Joins the outages that continue one another, and returns the notable ones. */
+    /**
+     * Returns the outages to report, given all of them in order. It merges an outage into the
+     * previous one if it follows within {@link #RESPITE_MS}, and leaves out those that are too
+     * short.
+     */
     static List<Outage> listed(List<Outage> all) {
         Deque<Outage> joined = new ArrayDeque<>();
         for (Outage outage : all) {
             End end = joined.isEmpty() ? null : joined.getLast().end;
-            // An outage of unknown length stays apart, so that the other keeps its length.
+            // Merge two outages only if both lengths are known. Otherwise the merged outage would
+            // have an unknown length, and the one known length would be lost.
             Long ms = outage.durationMs();
             if (end == null
                     || end.durationMs == null
@@ -107,7 +128,10 @@ public record Outage(
         return joined.stream().filter(Outage::isNotable).toList();
     }
 
-    /** Returns this outage and its continuation as one, which lasted {@code totalMs}. */
+    /**
+     * Merges this outage with {@code next}, which continues it. The result begins like this one and
+     * ends like {@code next}, and {@code totalMs} is its length, or null if that is unknown.
+     */
     Outage followedBy(Outage next, @Nullable Long totalMs) {
         return new Outage(
                 timeMs,

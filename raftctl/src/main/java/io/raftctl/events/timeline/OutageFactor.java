@@ -5,12 +5,17 @@ import io.raftd.text.Phrases;
 import java.util.List;
 
 /**
- * Something that began, prolonged or ended an outage.
+ * Something that began, prolonged or ended an outage (a time without commits), such as a node being
+ * down or an election.
  *
- * @param peers the nodes from which {@code node} was cut off or got no answer, and otherwise empty
+ * @param peers for {@link Kind#CUT_OFF} and {@link Kind#UNANSWERED}, the nodes that {@code node}
+ *     could not reach. Otherwise it is empty.
  */
 public record OutageFactor(String node, Kind kind, List<String> peers) {
-    /** What was the matter with a node, in the words for the fault and for its end. */
+    /**
+     * What happened to the node. Each kind has two phrases: one for the fault, and one for the
+     * recovery from it.
+     */
     public enum Kind {
         DOWN(" was down", " was started"),
         STOPPED(" was stopped", " was started"),
@@ -19,13 +24,19 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         CUT_OFF(" was cut off from ", " reached "),
         /** The node did not answer, and the journals do not show why. */
         SILENT(" did not answer", " answered again"),
-        /** The journals do not show which end was at fault. */
+        /**
+         * The node got no answer from its peers, and the nodes' event journals do not show whether
+         * it, the peers or the links were at fault.
+         */
         UNANSWERED(" got no answer from ", " heard from "),
         DISK_STALLED("'s disk was stalled", "'s disk answered again"),
         DISK_FULL("'s disk was full", "'s disk had space again"),
         REBUILDING(" had lost its log", " had rebuilt its log"),
         DAMAGED("'s log was damaged", " had set its log aside"),
-        /** Its disk or its link may be at fault. */
+        /**
+         * The node was slow to acknowledge log entries. The cause may be its disk or its link to
+         * the leader.
+         */
         BEHIND(" was slow to acknowledge entries", " caught up"),
         ELECTION(" did not win its election", " was elected");
 
@@ -42,12 +53,15 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         this(node, kind, List.of());
     }
 
-    /** Returns text such as "n2 was down". */
+    /** Describes the fault, such as "n2 was down". */
     public String fault() {
         return words(kind.fault);
     }
 
-    /** Returns the faults, with all nodes that were behind in one. */
+    /**
+     * Describes each fault in a phrase. Several nodes that were {@link Kind#BEHIND} share one
+     * phrase, such as "n2 and n3 were slow to acknowledge entries".
+     */
     static List<String> faults(List<OutageFactor> factors) {
         List<String> behind = factors.stream()
                 .filter(each -> each.kind == Kind.BEHIND)
@@ -61,7 +75,7 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
                 .toList();
     }
 
-    /** Returns text such as "n2 was started". */
+    /** Describes how the fault ended, such as "n2 was started". */
     public String recovery() {
         return words(kind.recovery);
     }

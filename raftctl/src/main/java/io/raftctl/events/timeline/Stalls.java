@@ -9,20 +9,31 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The intervals in which a leader stayed but could not commit, according to its own journal. */
+/**
+ * Finds a leader's <i>stalls</i>: the periods in which it remained the leader but could not commit,
+ * for example because too many disks were full or its process was paused. They are read from the
+ * leader's own event journal, where it reports each change in the state of its quorum.
+ */
 final class Stalls {
     private final List<Report> reports = new ArrayList<>();
     private final List<Outage> ended = new ArrayList<>();
     private @Nullable Outage open;
 
-    /** What the leader knew of its quorum, from this event on. */
+    /**
+     * One report of the leader about its quorum: whether it can commit, and which faults the voters
+     * have. It holds from this event until the next report.
+     */
     private record Report(NodeEvent event, boolean commits, List<OutageFactor> faults) {
         long blockedSinceMs() {
             return event.timeMs() - Objects.requireNonNullElse(event.blockedMs(), 0L);
         }
     }
 
-    /** Reads the stalls. {@code replaced} tells whether another node led at an event's time. */
+    /**
+     * Finds the stalls of the winner of an election. {@code replaced} tests whether another node
+     * had already been elected at the time of an event. A pause that ended that late is no stall,
+     * because it cost the leader its leadership.
+     */
     Stalls(WonElection election, Predicate<NodeEvent> replaced) {
         read(election.events(), election.leader(), replaced);
         int first = 0;
@@ -49,7 +60,9 @@ final class Stalls {
             } else if (e.is(EventType.QUORUM_CHANGED)) {
                 reports.add(new Report(e, e.commits(), e.voterFaults()));
             } else if (!reportsQuorum && "no_space".equals(e.storageFault())) {
-                // A leader of release 1.0.0 reports only its own disk.
+                // A leader of release 1.0.0 does not report the state of its quorum. It only
+                // records when its own disk is full and when it has space again, so use those
+                // events as its reports.
                 boolean room = e.is(EventType.STORAGE_RECOVERED);
                 OutageFactor full = new OutageFactor(leader, Kind.DISK_FULL);
                 reports.add(new Report(e, room, room ? List.of() : List.of(full)));
@@ -70,7 +83,10 @@ final class Stalls {
         return report == 0 ? List.of() : reports.get(report - 1).faults;
     }
 
-    /** Returns the stall from the report at {@code first} to the one at {@code end}, if any. */
+    /**
+     * Returns the stall that begins with the report at index {@code first} and ends with the report
+     * at index {@code end}. If {@code end} is past the last report, the stall has no end.
+     */
     private Outage stall(int first, int end) {
         List<OutageFactor> began = List.of();
         List<OutageFactor> all = new ArrayList<>();
@@ -97,7 +113,8 @@ final class Stalls {
         Report resumed = reports.get(end);
         List<OutageFactor> over = without(faults, resumed.faults);
         if (over.isEmpty() && end + 1 < reports.size() && reports.get(end + 1).commits) {
-            // Commits can resume just before the leader learns which fault has ended.
+            // Commits can resume just before the leader learns which fault has ended. So look for
+            // the fault that has disappeared in the following report.
             over = without(resumed.faults, reports.get(end + 1).faults);
         }
         NodeEvent e = resumed.event;
@@ -105,7 +122,11 @@ final class Stalls {
         return new Outage.End(e.timeMs(), e.term(), ms, over);
     }
 
-    /** Names the stalled disk of a voter that at first only seemed to be behind. */
+    /**
+     * Returns the factors with "slow to acknowledge" replaced by "stalled disk" for each voter
+     * whose disk is stalled according to {@code all}. The leader sees a voter fall behind before it
+     * learns that the voter's disk is the reason.
+     */
     private static List<OutageFactor> precise(List<OutageFactor> factors, List<OutageFactor> all) {
         return factors.stream()
                 .map(factor -> {
@@ -124,13 +145,20 @@ final class Stalls {
         return ended;
     }
 
-    /** Returns the stall that the leader did not see the end of, or null. */
+    /**
+     * Returns the last stall if the leader never reported that it could commit again, and otherwise
+     * null.
+     */
     @Nullable
     Outage open() {
         return open;
     }
 
-    /** Returns the time from the start of the open stall to {@code endMs}, or null if unknown. */
+    /**
+     * Returns how many ms lie between the start of the {@link #open} stall and {@code endMs}, which
+     * is a time on the clock of {@code journals}. Returns null if the leader's clock cannot be
+     * compared with that one.
+     */
     @Nullable
     Long openUntil(long endMs, AlignedJournals journals) {
         Report last = reports.get(reports.size() - 1);

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the nodes recorded of an election that was won.
+ * An election that had a winner, as the nodes' event journals record it. The winner's <i>report</i>
+ * is its own description of the election. It is replicated in the Raft log, so any node's journal
+ * may have it.
  *
- * @param timeMs when it was won, by the winner's clock if its report is known
+ * @param timeMs when the election was won. The time is from the winner's clock if its report is
+ *     known.
  * @param votes the nodes known to have voted for the winner
  * @param electionMs the length of the campaign, or null if unknown
  */
@@ -25,9 +28,12 @@ record WonElection(
         List<String> votes,
         @Nullable Long electionMs) {
     /**
-     * A node's last contact with a leader, as of its vote.
+     * What a node had last heard from a leader when it campaigned or voted in this election.
      *
-     * @param leader null if the node has heard none since it started, or since it led
+     * @param leader the leader that it last heard from, or null if it has heard from none since it
+     *     started or since it was the leader itself
+     * @param silentMs for how long it had heard from no leader
+     * @param source the event that records this
      */
     record Contact(String node, @Nullable String leader, long silentMs, NodeEvent source) {}
 
@@ -53,12 +59,19 @@ record WonElection(
         return events.number;
     }
 
-    /** Returns whether the former leader asked the winner to take over. */
+    /**
+     * Returns whether this election was a transfer of leadership: the previous leader asked the
+     * winner to take over.
+     */
     boolean isTransfer() {
         return ballots().anyMatch(NodeEvent::isTransfer);
     }
 
-    /** Returns whether the winner promptly replaced a leader that came after this earlier one. */
+    /**
+     * Returns whether there must have been another leader between the election {@code earlier} and
+     * this one, which no journal shows. That is so if terms lie in between, and this election was a
+     * transfer or quickly replaced a leader other than the winner of {@code earlier}.
+     */
     boolean skipsLeaderSince(WonElection earlier) {
         return term() > earlier.term() + 1
                 && waitedMs() != null
@@ -67,7 +80,10 @@ record WonElection(
                                 .noneMatch(each -> earlier.leader.equals(each.leader)));
     }
 
-    /** Returns the winner's request, its report, and the votes that it got, as far as known. */
+    /**
+     * Returns the events of the winning campaign that the journals have: the winner's request for
+     * votes, its report, and the votes that were granted to it.
+     */
     private Stream<NodeEvent> ballots() {
         return Stream.concat(
                 Stream.of(events.ofLeader(EventType.VOTE_REQUESTED), events.result())
@@ -84,7 +100,10 @@ record WonElection(
                 .orElse(null);
     }
 
-    /** Returns the contacts of the winner, and then those of the nodes that voted for it. */
+    /**
+     * Returns what the winner and the nodes that voted for it had last heard from a leader, as far
+     * as the journals record it. The winner's contacts come first.
+     */
     List<Contact> contacts() {
         NodeEvent result = events.result();
         List<Contact> contacts = new ArrayList<>();
@@ -101,16 +120,21 @@ record WonElection(
     }
 
     /**
-     * Returns how long the winner and its voters had all been without a leader, or null if unknown.
-     * After a transfer that is the length of the campaign, which every node reads from the log. A
-     * long silence decides nothing, because a voter that has restarted since may have heard more.
+     * Returns how long the cluster had no leader before this election, or null if unknown. That is
+     * the time from the last moment at which the winner or one of its voters heard from a leader
+     * until the victory. After a transfer, it is just the length of the campaign.
+     *
+     * <p>A silence of {@link Outage#SHORTEST_MS} or more is not used. It may be too long, because
+     * another voter may have heard from the leader later, and then forgotten that in a restart.
      */
     @Nullable
     Long waitedMs() {
         return waitedMs(contact -> true);
     }
 
-    /** Like {@link #waitedMs()}, but by only some of the contacts. */
+    /**
+     * Works like {@link #waitedMs()}, but uses only the contacts that pass the test {@code counts}.
+     */
     @Nullable
     Long waitedMs(Predicate<Contact> counts) {
         Long startMs = startMs();

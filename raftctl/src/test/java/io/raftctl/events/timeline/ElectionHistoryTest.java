@@ -112,7 +112,7 @@ class ElectionHistoryTest {
 
     /** n1 was down during the election, and only n1's journal is available. */
     @Test
-    void restartThatMayHaveFollowedTheElectionIsNoCause() {
+    void restartIsNotTheCauseIfItMayHaveFollowedTheElection() {
         JournalFixture journals = killed().event("n1", "started", 1).follows("n1", "n2", 2);
         LeaderChange change = last(journals.of("n1"));
         assertThat(change.cause()).isEqualTo(Cause.UNKNOWN);

@@ -44,7 +44,7 @@ class FoldedEventTest {
     }
 
     @Test
-    void otherNodesTermsAndSingularEventsStayApart() {
+    void foldsOnlyRepeatingTypesOfTheSameNodeAndTerm() {
         journals.event("n1", "snapshot_taken", 1, "index", 5)
                 .event("n1", "snapshot_taken", 1, "index", 6);
         journals.event("n2", "snapshot_taken", 1, "index", 7)

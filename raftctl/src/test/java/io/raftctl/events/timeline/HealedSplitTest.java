@@ -45,13 +45,13 @@ class HealedSplitTest {
     }
 
     @Test
-    void snapshotAfterCatchingUpIsNoPartOfTheHealing() {
+    void snapshotAfterCatchingUpIsNotAttributedToTheSplit() {
         heals().learns("n1", "n2", 2, 12_000).event("n1", "snapshot_installed", 2);
         assertThat(told()).containsExactly("n1 stepped down, and dropped no entries");
     }
 
     @Test
-    void followersThatReturnToTheirLeaderAreOneHealing() {
+    void followersThatReturnTogetherCountAsOneHealedSplit() {
         List<String> side = List.of("n3", "n4", "n5");
         side.forEach(node -> journals.follows(node, "n2", 2).event(node, "leader_changed", 2));
         journals.pause(12_000).event("n5", "started", 2);

@@ -101,7 +101,7 @@ class OutageTest {
     }
 
     @Test
-    void severalLinksThatHealAreNoNodesThatCameBack() {
+    void healedLinksAreNotReportedAsNodesThatCameBack() {
         List<String> all = List.of("n1", "n2", "n3", "n4", "n5");
         all.forEach(node -> journals.event(node, "config_changed", 1, "voters", all));
         journals.follows("n4", "n1", 1)
@@ -338,7 +338,7 @@ class OutageTest {
     }
 
     @Test
-    void learnerThatStillReceivesOldEntriesShortensNoOutage() {
+    void lateEntriesAtALearnerDoNotShortenTheOutage() {
         journals.follows("n4", "n1", 1).silence("n3", 1, "n1", 1000).pause(11_000);
         elect("n3", "n2");
         journals.measures("n3", "n3", 2, 12_000).measures("n4", "n3", 2, 5000);
@@ -384,7 +384,7 @@ class OutageTest {
     }
 
     @Test
-    void electionThatNoJournalSawIsNoOutage() {
+    void electionMissingFromAllJournalsIsNotReportedAsAnOutage() {
         journals.pause(10_000).follows("n4", "n3", 2).pause(10_000).event("n1", "started", 1);
 
         assertThat(stories(journals.of("n1", "n4"))).isEmpty();
@@ -458,7 +458,7 @@ class OutageTest {
     }
 
     @Test
-    void voterThatWasCutOffProvesNoOutageBeforeAnElectionThatNobodySaw() {
+    void isolatedVoterDoesNotProveAnOutageBeforeAnUnrecordedElection() {
         journals.silence("n3", 1, "n1", 1000).pause(10_000).follows("n3", "n2", 2);
         assertThat(stories(journals.of("n3"))).isEmpty();
     }
@@ -507,7 +507,7 @@ class OutageTest {
     }
 
     @Test
-    void leaderThatCampaignedAtOnceIsNotBlamedAlthoughItsWitnessHasSetItsClock() {
+    void leaderThatCampaignedAtOnceIsNotBlamedEvenIfTheVotersClockJumped() {
         journals.silence("n2", 1, "n1", 1000)
                 .event(
                         "n2",
@@ -585,7 +585,7 @@ class OutageTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
-    void voterThatWakesUpToAnOlderLeaderHidesNoOutage(int term) {
+    void outageIsReportedAlthoughAPausedVoterWakesToAnOlderLeader(int term) {
         journals.silence("n2", 1, "n1", 1000);
         elect("n2", "n1");
         journals.follows("n1", "n2", 2)
@@ -641,7 +641,7 @@ class OutageTest {
     }
 
     @Test
-    void leaderThatLedOnBehindASplitHidesNoOutage() {
+    void outageIsReportedAlthoughAnIsolatedLeaderKeptLeading() {
         journals.silence("n2", 1, "n1", 8000);
         elect("n2", "n3");
         journals.measures("n2", "n2", 2, 8000)
