@@ -445,7 +445,11 @@ public final class DataDirectory implements Storage {
         }
     }
 
-    /** A node that waits to be added must not seem fit, only to end when it creates its log. */
+    /**
+     * Checks whether the disk has enough space to create a log. A joining node has none yet, and
+     * reports a full disk if it could not create one. Otherwise {@code member add} would admit a
+     * node that fails a moment later.
+     */
     private void measureWithoutLog() {
         lacksRoomForLog = disk.freeBytes()
                 < DiskRoom.SLACK_BYTES + SegmentedLog.newSegmentBytes(options.segmentSize);

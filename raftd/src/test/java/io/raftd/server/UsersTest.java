@@ -233,7 +233,7 @@ class UsersTest {
     }
 
     @Test
-    void nodeThatHasHadNewerRightsGoesByNoneUntilALeaderConfirmsItsOwn() throws IOException {
+    void nodeWithOutdatedRightsAnswersBusyUntilALeaderConfirmsThem() throws IOException {
         List<Long> saved = new ArrayList<>();
         server.services.authorizer().remember(accounts().restrictedAt() + 1, saved::add);
         server.leader = null;

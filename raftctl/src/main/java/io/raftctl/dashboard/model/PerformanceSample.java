@@ -61,8 +61,9 @@ public record PerformanceSample(
     }
 
     /**
-     * Returns the requests per second that all nodes served, or null if none can tell. The writes
-     * show what a node has served that is gone.
+     * Returns the requests per second that all nodes served, or null if none can tell. The result
+     * is at least the cluster's rate of writes. A node that has stopped answering no longer reports
+     * the requests that it served, but its writes still count in that rate.
      */
     public @Nullable Double requestsPerSecond() {
         return nodes.values().stream()
