@@ -1,13 +1,18 @@
 package io.raftd;
 
 /**
- * Decides how long a stopping node waits for its disk. The process must exit within five seconds of
- * a signal. If it is rewriting lost files, its memory may have the only copy of the data. It then
- * goes on while it gets further, but exits within 50 seconds of its last progress, and within ten
- * minutes of the signal.
+ * Decides how long a node that was told to stop waits for its work on the disk to end. Normally the
+ * process must exit within five seconds of the signal.
+ *
+ * <p>A node that is rewriting lost files may wait longer, because its memory may have the only copy
+ * of the data. It keeps waiting while that repair makes progress, but exits within 50 seconds of
+ * the last progress, and within ten minutes of the signal.
  */
 final class StopLimit {
-    /** The time between two calls of {@link #waitsOn}. The rest of five seconds is for the exit. */
+    /**
+     * How long the caller waits before each call of {@link #waitsOn}. It is half a second short of
+     * the five seconds, to leave time for the exit itself.
+     */
     static final long STEP_MS = 4500;
 
     private static final long STALL_MS = 45_000;
@@ -16,12 +21,21 @@ final class StopLimit {
     private long bytes;
     private long progressAtMs;
 
-    /** {@code bytes} is a count that grows while a repair gets further. */
+    /**
+     * Starts the wait. {@code bytes} is the current value of a counter that grows whenever the
+     * repair makes progress.
+     */
     StopLimit(long bytes) {
         this.bytes = bytes;
     }
 
-    /** Returns whether to wait for another step, given the time since the signal. */
+    /**
+     * Returns whether to wait for another {@link #STEP_MS}. That is so while a repair is in
+     * progress, has not stalled, and has not reached the overall limit.
+     *
+     * @param elapsedMs the time since the signal
+     * @param bytesNow the current value of the counter of progress
+     */
     boolean waitsOn(long elapsedMs, boolean repairing, long bytesNow) {
         if (bytesNow != bytes) {
             bytes = bytesNow;

@@ -6,11 +6,18 @@ import io.raftd.raft.Raft;
 import io.raftd.raft.model.Snapshot;
 
 /**
- * Carries out the last steps of the {@link DiskPlan}: it cuts the log, asks for an early snapshot,
- * and decides when the disk counts as full. Times are in ns.
+ * Keeps the Raft log within the disk space that the {@link DiskPlan} gives it, and decides when the
+ * disk counts as full. If the log is too large, this class compacts it, and asks for an early
+ * snapshot if the newest one does not cover the entries that must go.
+ *
+ * <p>A node also has <i>optional files</i>, which it can delete to free space: its archive of old
+ * log segments, and its history of changes to keys. Times are in ns.
  */
 final class DiskPressure {
-    /** How long the archive and the history get to make room on a disk that is suddenly full. */
+    /**
+     * How long the node gets to delete its optional files when the disk is suddenly full, before it
+     * reports the disk as full.
+     */
     static final long GRACE = 5_000_000_000L;
 
     private final Storage storage;
@@ -27,8 +34,9 @@ final class DiskPressure {
     }
 
     /**
-     * Begins a turn. A node whose repair is stuck reports no room for entries, because its next
-     * start could not use them.
+     * Applies the current plan at the start of each turn of the event loop, and tells Raft whether
+     * the disk is full. A node whose repair of lost files is stuck also reports a full disk, so
+     * that it accepts no entries: its next start could not use them.
      */
     void advance(long time, SnapshotCoordinator snapshots, LostFiles lost) {
         now = time;
@@ -41,26 +49,38 @@ final class DiskPressure {
 
         long first = storage.cutFor(plan.logTarget());
         Snapshot newest = raft.snapshot();
-        // The archive serves only a log that has the last entry of the snapshot.
+        // Keep the snapshot's last entry in the log. Without that entry, the node could not serve
+        // its log to clients that replay a past state.
         raft.compactBefore(newest == null ? 0 : Math.min(first, newest.index()));
-        // A snapshot that cannot fit would only take the last space from the log.
+        // Ask for a snapshot that covers the cut only if it fits on the disk. Otherwise it would
+        // fail, after taking the last space from the log.
         snapshots.require(plan.nextSnapshotBytes() <= plan.freeBytes() ? first : 0);
         if (!plan.keepsSuperseded()) {
             snapshots.unpin();
         }
     }
 
-    /** Returns whether the disk is full, and the node's own files are not about to change that. */
+    /**
+     * Returns whether the disk is full, and the {@link #GRACE} time for deleting optional files is
+     * over or does not apply.
+     */
     boolean isFull() {
         return storage.isFull() && !(hasGrace && now - graceEnd < 0);
     }
 
-    /** Returns whether the disk is full only until the node's own files have given way. */
+    /**
+     * Returns whether the disk is full, but the node is still within the {@link #GRACE} time in
+     * which deleting its optional files may free enough space.
+     */
     boolean isMakingRoom() {
         return storage.isFull() && !isFull();
     }
 
-    /** Sets space aside for a proposal, if there is any. See {@link Storage#reserve}. */
+    /**
+     * Reserves disk space for {@code more} bytes of new entries, beside the {@code pending} bytes
+     * that are accepted but not written yet. Returns false if they do not fit, or while the node is
+     * still freeing space. See {@link Storage#reserve}.
+     */
     boolean reserve(long pending, long more) {
         return !isMakingRoom() && storage.reserve(pending, more);
     }

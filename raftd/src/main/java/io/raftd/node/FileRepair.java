@@ -14,25 +14,39 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a node's state anew from memory when another program has deleted, replaced or cut its
- * files, or when a read finds one damaged.
+ * Repairs the data directory of a running node from the node's memory. That is needed when another
+ * program has deleted, replaced or truncated a file, or when a read finds one damaged. Such a file
+ * is called <i>lost</i>. The disk thread checks the files regularly, and reports each result as a
+ * {@link FileCheck}. The repair has three steps:
  *
  * <ol>
- *   <li>The hard state and the end of the log are written again. Only this step holds up writes.
- *   <li>If the log then has a gap, or the snapshot is lost, a new snapshot is taken.
- *   <li>The log is compacted to the end of the gap.
+ *   <li>The node <i>rewrites</i> its hard state (term and vote) and its lost log segments, with the
+ *       entries that it still has in memory. Only this step holds up writes.
+ *   <li>If older entries are gone, the log now has a <i>gap</i>. If so, or if the snapshot is lost,
+ *       the node takes a new snapshot.
+ *   <li>It compacts the log up to the end of the gap.
  * </ol>
  *
- * No snapshot can cover a gap with entries that the node has not applied. The node then saves what
- * it has applied, and stops as one that has lost its log.
+ * <p>For example, a node has a snapshot at index 500 and has applied its log up to index 1000. It
+ * has the entries from 900 on in memory when somebody deletes its segment files. It writes a new
+ * segment with the entries 900 to 1000, and accepts writes again. The entries 501 to 899 are the
+ * gap, so it takes a snapshot at index 1000 or later. From then on, it can restart safely.
  *
- * <p>If the files are still unusable after the first step, that is repeated as
- * {@link RepairAttempts} allows. Once it has to pause, the repair counts as stuck.
+ * <p>No snapshot can cover a gap with entries that the node has not applied. The node then
+ * <i>abandons</i> its log: it saves what it has applied in a snapshot and stops, so that it can
+ * fetch the missing entries from the leader after its next start.
+ *
+ * <p>If the files are still unusable after the first step, that step is repeated as often as
+ * {@link RepairAttempts} allows. The repair counts as <i>stuck</i> once those attempts have to
+ * pause, or if the disk is full or snapshots keep failing.
  */
 final class FileRepair {
     private static final int NAMED_FILES = 3;
 
-    /** One snapshot may fail because its own file was deleted with the others. */
+    /**
+     * How many snapshots must fail before the repair counts as stuck. One failure is not enough,
+     * because that snapshot's file may have been deleted along with the others.
+     */
     private static final int SNAPSHOT_ATTEMPTS = 2;
 
     private final Raft raft;
@@ -41,7 +55,10 @@ final class FileRepair {
     private final SnapshotCoordinator snapshots;
     private final Supplier<LostFiles.Listener> listener;
 
-    /** The first few losses since the files were last intact. */
+    /**
+     * Descriptions of the first few files that were lost since the directory was last intact, for
+     * the message to the operator.
+     */
     private final Set<String> losses = new LinkedHashSet<>();
 
     private final RepairAttempts rewrites = new RepairAttempts();
@@ -51,16 +68,25 @@ final class FileRepair {
     private boolean rewriteDue;
     private boolean diskFull;
 
-    /** Whether a check has found the files unusable after the rewrites that need no pause. */
+    /**
+     * Whether the last check found the files unusable although all immediate attempts to rewrite
+     * them were used up. The repair is then stuck, and further attempts wait for a pause.
+     */
     private boolean futile;
 
-    /** Whether a stop waits for one more rewrite. */
+    /**
+     * Whether the node is stopping, and so the next rewrite must start at once, without the usual
+     * pause after failed attempts.
+     */
     private boolean lastChance;
 
     private boolean abandoned;
     private long intactFrom;
 
-    /** How many snapshots had failed before this repair. */
+    /**
+     * How many snapshots had failed before this repair began. Only later failures count towards
+     * {@link #SNAPSHOT_ATTEMPTS}.
+     */
     private long earlierFailures;
 
     FileRepair(
@@ -104,7 +130,10 @@ final class FileRepair {
         report();
     }
 
-    /** Takes the next step. Call this after the core's writes of a turn are queued. */
+    /**
+     * Takes the next step of the repair, if one is due. Call this in each turn of the event loop,
+     * after Raft's writes of that turn have been queued for the disk.
+     */
     void turn() {
         long now = disk.watch().now();
         if (rewriteDue && !disk.isBusy() && (lastChance || rewrites.isDue(now))) {
@@ -125,10 +154,12 @@ final class FileRepair {
     private void rewritten(long first) {
         diskFull = first == 0;
         if (diskFull) {
-            // Each check tries again, so that the node goes on as soon as there is space.
+            // A full disk does not count as a failed attempt. So every check leads to another
+            // rewrite without a pause, and the repair continues as soon as there is space.
             rewrites.reset();
         } else {
-            // Whatever has hit the log may have hit the snapshot, on which a start now depends.
+            // Have the snapshot verified. Whatever damaged the log may have damaged the snapshot
+            // too, and the next start depends on it.
             snapshots.doubt();
         }
         intactFrom = Math.max(intactFrom, first);
@@ -180,7 +211,9 @@ final class FileRepair {
         return new LostFiles(stage, named() + "; " + obstacle);
     }
 
-    /** Returns why the repair gets no further, or null. */
+    /**
+     * Returns why the repair cannot make progress, in words for the operator, or null if it can.
+     */
     private @Nullable String obstacle() {
         if (diskFull) {
             return "the disk is full";
@@ -204,7 +237,10 @@ final class FileRepair {
         return status;
     }
 
-    /** Works like {@link #status}, but also counts a damaged snapshot that cannot be replaced. */
+    /**
+     * Returns what the node's next start would lack. That is the {@link #status}, except that a
+     * damaged snapshot whose replacement has just failed also counts as a stuck repair.
+     */
     LostFiles unsaved() {
         String failure = snapshots.recentFailure();
         return status.stage() == Stage.NONE && failure != null && snapshots.isNeededToStart()
@@ -212,12 +248,19 @@ final class FileRepair {
                 : status;
     }
 
-    /** Returns whether the node must neither send nor take the messages of Raft. */
+    /**
+     * Returns whether the node must neither send nor accept Raft messages, because it has abandoned
+     * its log or cannot use its data directory.
+     */
     boolean isWithdrawn() {
         return abandoned || files.verdict().lacksDirectory();
     }
 
-    /** Drops a message or refuses a write if the node has withdrawn, and returns whether it did. */
+    /**
+     * Rejects an input if the node {@link #isWithdrawn}: a Raft message is dropped, and a write or
+     * a membership change is refused. Returns true if it rejected the input, which the caller must
+     * then not process.
+     */
     boolean turnsAway(Input input) {
         if (!isWithdrawn()) {
             return false;
@@ -230,7 +273,10 @@ final class FileRepair {
         return input instanceof Input.Received || input instanceof Input.Receiving;
     }
 
-    /** Checks the files at once, and gives a repair that has failed one more attempt. */
+    /**
+     * Prepares for a stop of the node: checks the files at once, and gives a stuck repair one more
+     * attempt without a pause.
+     */
     void checkBeforeStop() {
         earlierFailures = Math.max(earlierFailures, snapshots.failures() - SNAPSHOT_ATTEMPTS + 1);
         diskFull = false;
@@ -239,7 +285,10 @@ final class FileRepair {
         disk.check();
     }
 
-    /** Returns whether the node is writing something that its next start needs. */
+    /**
+     * Returns whether the node is still writing or verifying files that its next start needs, so
+     * that a stop should wait. A stuck repair does not count.
+     */
     boolean isRepairing() {
         return status.stage() == Stage.REWRITING
                 || status.stage() == Stage.NONE && snapshots.isInDoubt()

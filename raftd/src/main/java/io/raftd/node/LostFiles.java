@@ -3,27 +3,45 @@ package io.raftd.node;
 import java.util.List;
 
 /**
- * What a node has lost of the files that its next start needs.
+ * Says which files a running node has lost (they were deleted, replaced, truncated or damaged), and
+ * how far it has got with rewriting them from its memory. It covers only the files that the node's
+ * next start needs.
  *
  * @param text names the files and what has happened to them
  */
 public record LostFiles(Stage stage, String text) {
     public static final LostFiles NONE = new LostFiles(Stage.NONE, "");
 
-    /** How the repair stands. */
+    /** The state of the repair. */
     public enum Stage {
         NONE,
-        /** The node is writing its state anew. */
+        /** The node is rewriting the lost files from its memory. */
         REWRITING,
-        /** That keeps failing. */
+        /**
+         * Rewriting the files keeps failing, for example because the disk is full. The node accepts
+         * no new log entries, and keeps trying.
+         */
         STUCK,
-        /** That fails until the history is compacted, so the node must go on taking entries. */
+        /**
+         * The repair needs a snapshot, which fails because some of the recent changes to keys that
+         * it must contain are lost too. Compacting the history of changes solves that. A compaction
+         * is a log entry, so the node must keep accepting entries, unlike when it is
+         * {@link #STUCK}.
+         */
         NEEDS_COMPACTION,
-        /** The directory or its identity is gone. The node takes no part in its cluster. */
+        /**
+         * The data directory or its identity file is gone. The node takes no part in its cluster.
+         */
         DIRECTORY,
-        /** The same, until the directory is moved back. */
+        /**
+         * The data directory was moved or unmounted. The node takes no part in its cluster until
+         * the directory is back.
+         */
         MOVED,
-        /** The same, until the node has the permission to use it again. */
+        /**
+         * The node lacks the permission to use its data directory. It takes no part in its cluster
+         * until the permission is back.
+         */
         DENIED;
 
         public boolean lacksDirectory() {
@@ -31,18 +49,25 @@ public record LostFiles(Stage stage, String text) {
         }
     }
 
-    /** Returns whether the node's memory has data that it cannot store. */
+    /**
+     * Returns whether files are lost and the node cannot currently rewrite them, so that some of
+     * its data may exist only in its memory.
+     */
     public boolean isBeyondRepair() {
         return stage != Stage.NONE && stage != Stage.REWRITING;
     }
 
-    /** Is told, on the event loop, what becomes of a node's files. */
+    /** Receives news about a node's lost files and their repair. It is called on the event loop. */
     public interface Listener {
         Listener NONE = new Listener() {};
 
         default void changed(LostFiles lost) {}
 
-        /** See {@link io.raftd.node.port.FileCheck#strays}. */
+        /**
+         * Reports files that another program had put into the log's directory, such as rotated
+         * copies of segments. The node has moved them away, because its next start would refuse
+         * them.
+         */
         default void setAside(List<String> strays) {}
     }
 }

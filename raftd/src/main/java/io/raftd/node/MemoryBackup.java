@@ -16,8 +16,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves backups from the memory of a node that cannot store a snapshot, because it has lost its
- * files. It keeps one view of the state for as long as clients read it.
+ * Serves backups straight from the memory of a node that cannot store a snapshot, because it has
+ * lost its files. It captures a read-only view of the state, and encodes the parts of a snapshot
+ * from that view as clients ask for them. It keeps one such view at a time, for as long as clients
+ * read it.
  */
 final class MemoryBackup {
     private final SnapshotStore store;
@@ -46,7 +48,11 @@ final class MemoryBackup {
         waiting.add(request, now);
     }
 
-    /** Leaves all reads to a stored snapshot, which may have the same index and other bytes. */
+    /**
+     * Stops answering reads from memory until the next {@link #take}, because clients are now
+     * served a snapshot on disk. That snapshot may have the same index as the backup in memory but
+     * different bytes, so a client must not get parts of both.
+     */
     void supersede() {
         superseded = true;
     }
@@ -98,7 +104,11 @@ final class MemoryBackup {
                 problem -> old.view.close());
     }
 
-    /** Answers a request for a part of this backup. Returns false if it asks for anything else. */
+    /**
+     * Answers a request for a part of the backup in memory, and returns true. Returns false without
+     * answering if there is no such backup, or if the request is for another snapshot or an invalid
+     * offset.
+     */
     boolean read(Input.ReadSnapshot request) {
         if (held == null || superseded) {
             return false;

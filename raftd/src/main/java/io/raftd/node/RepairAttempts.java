@@ -1,10 +1,11 @@
 package io.raftd.node;
 
 /**
- * Paces a repair that gets no further, such as one whose new files are as unreadable as the old.
- * The first {@value #AT_ONCE} attempts follow each other at once. Each later one waits for a pause,
- * which doubles from a second to five minutes. They never end, because the fault may pass, and the
- * node may have the only copy of its data in memory. Times are in ns.
+ * Decides when to retry a repair of a node's files that keeps failing, for example because the new
+ * files are as unreadable as the old ones. The first {@value #AT_ONCE} attempts follow each other
+ * at once. Each later one waits for a pause, which doubles from a second to five minutes. The
+ * attempts never end, because the fault may pass, and the node may have the only copy of its data
+ * in memory. Times are in ns.
  */
 final class RepairAttempts {
     private static final int AT_ONCE = 3;
@@ -15,7 +16,7 @@ final class RepairAttempts {
     private long lastAt;
     private long pause;
 
-    /** Counts an attempt. */
+    /** Records an attempt, and sets the pause before the next one. */
     void made(long now) {
         lastAt = now;
         if (++attempts >= AT_ONCE) {
@@ -33,7 +34,10 @@ final class RepairAttempts {
         return pause == 0 || now - lastAt >= pause;
     }
 
-    /** Returns whether the attempts that need no pause are used up. */
+    /**
+     * Returns whether the first {@value #AT_ONCE} attempts have been made, so that each further one
+     * must wait for a pause.
+     */
     boolean areExhausted() {
         return attempts >= AT_ONCE;
     }

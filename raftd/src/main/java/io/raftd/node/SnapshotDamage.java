@@ -5,15 +5,19 @@ import io.raftd.raft.model.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node knows of damage to its newest snapshot. Its memory is sound, so it writes a new one.
- * The alarm outlasts that repair, because the disk that has changed one file may change another. If
- * each new snapshot is damaged too, {@link RepairAttempts} paces the next ones.
+ * Tracks damage to a node's newest snapshot file, and the alarm that reports it. The state in the
+ * node's memory is still valid, so the node replaces the file with a new snapshot. The alarm stays
+ * for an hour after that, because a disk that has damaged one file may damage another. If each new
+ * snapshot is damaged too, {@link RepairAttempts} spaces out the next ones.
  */
 final class SnapshotDamage {
-    /** For how long the alarm stays after the repair, in ns. */
+    /** For how long the alarm stays after the snapshot was replaced, in ns. */
     static final long ALARM_TIME = 3_600_000_000_000L;
 
-    /** A replacement has helped if no damage is found for so long after it, in ns. */
+    /**
+     * If no new damage is found for this long after a replacement, in ns, the replacement counts as
+     * a success, and the next one needs no pause.
+     */
     private static final long TRIAL_TIME = 60_000_000_000L;
 
     private final RepairAttempts replacements = new RepairAttempts();
@@ -22,7 +26,10 @@ final class SnapshotDamage {
     private String text = "";
     private long mendedAt;
 
-    /** An empty {@code defect} raises no alarm. */
+    /**
+     * Records that a snapshot is damaged and must be replaced. {@code defect} becomes the text of
+     * the alarm. If it is empty, the snapshot is replaced without an alarm.
+     */
     void found(Snapshot snapshot, String defect) {
         if (!covers(snapshot)) {
             damaged = snapshot;
@@ -34,7 +41,11 @@ final class SnapshotDamage {
         return damaged != null && damaged.equals(snapshot);
     }
 
-    /** Returns whether a damaged snapshot must wait for its replacement. Call this in each turn. */
+    /**
+     * Returns whether the replacement of a damaged snapshot must still wait, because several
+     * earlier replacements were damaged too. Call this in each turn of the event loop, because it
+     * also resets the pauses once {@link #TRIAL_TIME} has passed without damage.
+     */
     boolean pauses(long now) {
         if (damaged == null && now - mendedAt >= TRIAL_TIME) {
             replacements.reset();
@@ -42,12 +53,18 @@ final class SnapshotDamage {
         return damaged != null && !hurried && !replacements.isDue(now);
     }
 
-    /** Lets the next replacement begin without a pause, because the next start depends on it. */
+    /**
+     * Lets the next replacement begin without a pause. This is for a snapshot that the node needs
+     * in order to start again.
+     */
     void hurry() {
         hurried = true;
     }
 
-    /** Notes that the node has a sound snapshot again. */
+    /**
+     * Records that the node has a valid snapshot again. If that replaces a damaged one, the last
+     * hour of the alarm begins.
+     */
     void replaced(long now) {
         if (damaged != null) {
             hurried = false;
@@ -62,7 +79,7 @@ final class SnapshotDamage {
         mendedAt = now;
     }
 
-    /** Returns the text of the alarm, which is empty without one. */
+    /** Returns the text of the alarm, or an empty string if there is no alarm. */
     String alarm(long now) {
         return damaged != null || now - mendedAt < ALARM_TIME ? text : "";
     }

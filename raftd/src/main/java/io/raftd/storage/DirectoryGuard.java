@@ -29,11 +29,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the files of a running member that another program has deleted, replaced or cut, or that
- * the disk has damaged, and writes the identity, the log and the hard state anew.
+ * Checks the data directory of a running member for files that another program has deleted,
+ * replaced or truncated, or that the disk has damaged. On request, it rewrites the identity file,
+ * the log and the hard state (term and vote) from memory.
+ *
+ * <p>If the directory itself or its identity file is gone, the node cannot know who else uses that
+ * path. The guard then <i>fences</i> the directory: all changes of files are refused until a check
+ * finds it again.
  */
 final class DirectoryGuard {
-    /** The names that programs such as logrotate give to a segment or its copy. */
+    /**
+     * Matches the file name of a log segment, and the names that programs such as logrotate derive
+     * from it by adding a suffix.
+     */
     private static final Pattern LIKE_A_SEGMENT = Pattern.compile("\\d{20}.*");
 
     private final DataFiles files;
@@ -42,16 +50,23 @@ final class DirectoryGuard {
     private final SnapshotDirectory snapshots;
     private final KnownFile root;
 
-    /** The files of the log before it was rewritten. They stay until a snapshot covers any gap. */
+    /**
+     * The segment files that the log had before it was rewritten. The rewritten log may have a gap
+     * before its first entry, so those that it no longer uses are deleted only once a snapshot
+     * covers that gap.
+     */
     private final Set<String> stranded = new HashSet<>();
 
     private volatile boolean directoryLost;
     private boolean identityDamaged;
 
-    /** Whether the identity has not been read since it was written anew. */
+    /** Whether the identity file was rewritten and has not been read back successfully since. */
     private boolean identityRewritten;
 
-    /** {@code disk} wraps {@code files}. */
+    /**
+     * Creates a guard. {@code files} and {@code disk} give access to the same directory: the first
+     * throws IOExceptions, and the second turns them into {@link StorageFailure}s.
+     */
     DirectoryGuard(
             DataFiles files,
             FailStopFiles disk,
@@ -64,7 +79,10 @@ final class DirectoryGuard {
         root = KnownFile.of(ROOT, disk.stat(ROOT));
     }
 
-    /** Returns what the last check has found. Any thread may call this. */
+    /**
+     * Returns whether the last check has fenced the directory, because it or its identity file is
+     * gone or inaccessible. Any thread may call this.
+     */
     boolean isDirectoryLost() {
         return directoryLost;
     }
@@ -99,8 +117,8 @@ final class DirectoryGuard {
     }
 
     /**
-     * Says what is wrong with the directory or its identity, or returns null. Sets the fence
-     * accordingly.
+     * Checks the directory itself and its identity file. Returns what is wrong, or null if both are
+     * intact. It fences the directory if either is gone, and lifts the fence otherwise.
      */
     private @Nullable FileCheck checkDirectory() {
         DataFiles.Stat found = disk.stat(ROOT);
@@ -122,7 +140,9 @@ final class DirectoryGuard {
                 throw unreadable;
             }
             if (identityRewritten) {
-                // A disk that cannot read a new file must not get the log rewritten.
+                // Even the rewritten identity file cannot be read. Fence the directory, so that the
+                // node does not go on to replace its log with files that this disk cannot read
+                // back.
                 return fenced(Verdict.DIRECTORY_LOST, unreadable.advice().problem());
             }
             disk.checkAccess();
@@ -151,8 +171,9 @@ final class DirectoryGuard {
     }
 
     /**
-     * Deletes the node's own leftovers beside the log. Sets aside and returns those of other
-     * programs.
+     * Clears the log's directory of files that are named like segments but are not part of the log.
+     * The node's own old segments and temporary files are deleted. Any others come from another
+     * program, so they are moved to {@code damaged/}, and their names are returned.
      */
     private List<String> removeOthers(SegmentedLog log) {
         Set<String> segments = Set.copyOf(log.files());
@@ -179,7 +200,10 @@ final class DirectoryGuard {
         return strays;
     }
 
-    /** Moves copies of segments away, or deletes them if the disk is full. */
+    /**
+     * Moves files of other programs to {@code damaged/}, or deletes them if the disk is too full
+     * for that. Returns their names.
+     */
     private List<String> setAside(List<String> strays) throws IOException {
         try {
             DamagedFiles.setAside(files, strays);
@@ -189,7 +213,11 @@ final class DirectoryGuard {
         return strays;
     }
 
-    /** See {@link io.raftd.node.port.Storage#rewrite}. */
+    /**
+     * Rewrites the identity file if it is damaged, and otherwise the lost parts of the hard state
+     * and the log. Returns the index from which the log is intact, or 0 if the disk is full. This
+     * implements {@link io.raftd.node.port.Storage#rewrite}.
+     */
     long rewrite(HardStateFile hardState, SegmentedLog log, LogTail tail, long neededFrom) {
         if (identityDamaged) {
             identityRewritten = identity.rewrite(disk);
@@ -204,7 +232,12 @@ final class DirectoryGuard {
         return fits ? log.firstIndex() : 0;
     }
 
-    /** See {@link io.raftd.node.port.Storage#abandonLog}. */
+    /**
+     * Gives up a log that has lost entries before the node applied them, and returns the failure
+     * with which the node must stop. If the other voters can elect a leader without this node, it
+     * also notes in the identity file that the next start must fetch the entries from that leader.
+     * This implements {@link io.raftd.node.port.Storage#abandonLog}.
+     */
     StorageFailure abandonLog(Configuration configuration, String loss) {
         String problem = loss + ", with entries that this node had not applied yet";
         Advice alone = LogReplacement.alone(

@@ -137,7 +137,7 @@ class LostFilesScenarioTest {
     /** After a restart, a node has no entry in memory. */
     @Case("S60")
     @Test
-    void nodeThatCannotMakeItsLogGoodRebuilds() {
+    void nodeThatCannotRepairItsLogRebuildsIt() {
         Scenario cluster = Scenario.of(3);
         SimNode node = cluster.followers().get(0);
         fill(cluster, 5);
@@ -206,7 +206,7 @@ class LostFilesScenarioTest {
     /** Below level 4, a snapshot contains the history. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void compactionCuresARepairThatLacksTheHistory(int victims) {
+    void compactionUnblocksARepairWhoseSnapshotLacksTheHistory(int victims) {
         Scenario cluster = Scenario.forCoordination(1L << 30);
         cluster.nodes().forEach(node -> node.install(MvccCommand.LARGE_HISTORY_LEVEL));
         cluster.world().settle();

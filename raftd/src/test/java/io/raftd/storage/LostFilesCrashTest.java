@@ -124,7 +124,8 @@ class LostFilesCrashTest {
     @Case("S60/crash")
     @ParameterizedTest
     @EnumSource
-    void noStepMakesAStartWorseAndTheLastMakesItComplete(Loss loss) throws IOException {
+    void crashDuringARepairLosesNothingMoreAndCrashAfterItLosesNothing(Loss loss)
+            throws IOException {
         for (int inMemory : List.of(3, IN_MEMORY)) {
             TestDirectory directory = directory();
             CrashableFiles files = directory.files;
@@ -199,7 +200,7 @@ class LostFilesCrashTest {
     @Case("S60/crash")
     @ParameterizedTest
     @MethodSource("readErrors")
-    void readErrorThatPassesNeverCostsAStart(
+    void transientReadErrorNeverPreventsAStart(
             ReadError error, int segment, int snapshot, int inMemory) throws IOException {
         TestDirectory directory = new TestDirectory().append(75, 3000).idle();
         CrashableFiles files = directory.files;
@@ -277,7 +278,7 @@ class LostFilesCrashTest {
     /** A leader has replaced the end of the log, but that write has not reached the disk. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void entriesThatAreNoLongerDurableGoWithALostSegment(int lost) throws IOException {
+    void rewriteOfALostSegmentDropsEntriesThatAreNoLongerDurable(int lost) throws IOException {
         TestDirectory directory = directory();
         List<Entry> kept = directory.log.subList(0, 35);
         directory.files.remove("log/" + directory.files.list("log").get(lost));
@@ -296,7 +297,7 @@ class LostFilesCrashTest {
     @Case("S60/crash")
     @ParameterizedTest
     @CsvSource({"1, 20, true", "1, 20, false", "1, 3, false", "2, 20, false", "3, 20, false"})
-    void readErrorBeforeATruncationNeverCostsAStart(int lost, int inMemory, boolean hasPassed)
+    void readErrorBeforeATruncationNeverPreventsAStart(int lost, int inMemory, boolean hasPassed)
             throws IOException {
         TestDirectory directory = directory();
         CrashableFiles files = directory.files;
@@ -355,7 +356,7 @@ class LostFilesCrashTest {
     @Case("S60/crash")
     @ParameterizedTest
     @ValueSource(ints = {26, 70})
-    void snapshotStaysUntilItsSuccessorHasAName(int successor) throws IOException {
+    void oldSnapshotStaysUntilTheNewOneHasItsFinalName(int successor) throws IOException {
         TestDirectory directory = directory();
         CrashableFiles files = directory.files;
         directory.storage().compact(27);

@@ -167,7 +167,7 @@ class LostFilesTest {
     }
 
     @Test
-    void whatNoStartNeedsIsNoLoss() throws IOException {
+    void deletingFilesThatNoStartNeedsIsNotALoss() throws IOException {
         storage.committed(log.get(2));
         storage.idle();
         Files.delete(root.resolve("commit"));

@@ -5,13 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a running node has found of the files that its next start needs.
+ * The result of a running node's check of the files that its next start needs. A file is
+ * <i>lost</i> if another program has deleted, replaced or truncated it, or if it is damaged.
  *
- * @param losses for each lost file that is not yet written anew, its name and what has happened to
- *     it
- * @param lostSnapshot the newest snapshot if its file is among them, otherwise null
- * @param strays the files that were moved out of the log's directory, because a start would refuse
- *     them
+ * @param losses for each lost file that has not been rewritten yet, its name and what has happened
+ *     to it
+ * @param lostSnapshot the newest snapshot if its file is lost, otherwise null
+ * @param strays files of other programs, such as rotated copies of segments, that the check has
+ *     moved out of the log's directory, because a start would refuse them
  */
 public record FileCheck(
         Verdict verdict,
@@ -25,18 +26,34 @@ public record FileCheck(
         this(verdict, List.of(loss), null, List.of());
     }
 
-    /** What the directory needs next. */
+    /** The state of the data directory, and what must be done about it. */
     public enum Verdict {
         INTACT,
-        /** Writes can go on, but a start needs a new snapshot that reaches the log. */
+        /**
+         * The node can go on writing, but could not restart until it has taken a new snapshot.
+         * Either the snapshot is lost, or entries between the snapshot and the start of the log are
+         * missing.
+         */
         NEEDS_SNAPSHOT,
-        /** Nothing can be read or stored before {@link Storage#rewrite}. */
+        /**
+         * The log, the hard state (term and vote) or the identity file is lost or unreadable.
+         * Nothing can be read or stored until {@link Storage#rewrite} has rewritten it from memory.
+         */
         NEEDS_REWRITE,
-        /** The directory or its identity is gone, so nothing may be written there. */
+        /**
+         * The data directory or its identity file is gone. The node must write nothing to that
+         * path, because it cannot know who else uses it now.
+         */
         DIRECTORY_LOST,
-        /** The same, but the directory is whole in another place. */
+        /**
+         * The data directory is no longer at its path, but still exists elsewhere. The node must
+         * write nothing until it is back.
+         */
         DIRECTORY_MOVED,
-        /** The same, but only the permission to use the directory is missing. */
+        /**
+         * The node lacks the permission to use the data directory, and must write nothing until the
+         * permission is back.
+         */
         ACCESS_DENIED;
 
         public boolean lacksDirectory() {

@@ -3,17 +3,21 @@ package io.raftd.storage.file;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file as the node wrote or opened it, so that it can tell what another program has done to it
- * since.
+ * Remembers which file the node wrote or opened under a name, so that it can tell later whether
+ * another program has deleted, replaced or truncated that file.
  *
- * @param id see {@link DataFiles.Stat}; null if the file was gone at once
+ * @param id what identifies the file apart from its name, such as its inode (see
+ *     {@link DataFiles.Stat}). It is null if the file was already gone when the node looked.
  */
 public record KnownFile(String name, @Nullable Object id) {
     public static KnownFile of(String name, DataFiles.@Nullable Stat found) {
         return new KnownFile(name, found == null ? null : found.id());
     }
 
-    /** Says what has happened to the file, or returns null if it is there with that many bytes. */
+    /**
+     * Returns a message that says what has happened to the file, or null if it is still the same
+     * file and has at least {@code bytes} bytes.
+     */
     public @Nullable String loss(FailStopFiles disk, long bytes) {
         DataFiles.Stat found = disk.stat(name);
         if (found == null) {
@@ -25,7 +29,7 @@ public record KnownFile(String name, @Nullable Object id) {
         return found.size() < bytes ? changed() : null;
     }
 
-    /** Says that the file no longer has the bytes that the node wrote. */
+    /** Returns the message for a file that no longer has the bytes that the node wrote. */
     public String changed() {
         return name + " was cut or overwritten";
     }

@@ -8,25 +8,35 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes what a crash in the repair of lost files has left in the log. The repair creates an
- * empty file, its mark. While that exists, two things are not damage:
+ * Lets a starting node accept the log that a crash has left in the middle of a repair. A running
+ * node repairs lost log segments by writing new ones from its memory, which can leave the log in a
+ * shape that would normally count as damage. So the repair creates an empty file, its <i>mark</i>.
+ * While the mark exists, a start accepts two things:
  *
  * <ul>
- *   <li>A gap that the newest snapshot covers. Nothing is lost, so the log begins after the gap.
- *   <li>A segment that begins within the one before it. The older one counts only up to there.
+ *   <li>A gap between two segments that the newest snapshot covers. Nothing is lost, so the log
+ *       begins after the gap.
+ *   <li>A segment whose first index lies within the segment before it. The older segment then
+ *       counts only up to that index.
  * </ul>
  */
 public record CoveredGap(FailStopFiles disk, LogStart start) {
     private static final String MARK = DirectoryLayout.LOG_REWRITTEN;
 
-    /** Creates the mark, unless the disk is full. The end of the log must not be missing. */
+    /**
+     * Creates the mark, unless the disk is full. A repair calls this as early as it can, but never
+     * while the newest entries of the log are missing from the disk.
+     */
     public static void expect(FailStopFiles disk) {
         if (disk.tryCreate(MARK)) {
             disk.fsyncDirectory("");
         }
     }
 
-    /** Ends that expectation. The log must durably have no gap. */
+    /**
+     * Deletes the mark, so that a gap or an overlap counts as damage again. Call this only when the
+     * log on disk has neither, and its directory has been fsynced.
+     */
     public static void forget(FailStopFiles disk) {
         if (disk.stat(MARK) != null) {
             disk.delete(MARK);
@@ -34,7 +44,11 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
         }
     }
 
-    /** Returns how many of the segments, given by name, come before the last such gap. */
+    /**
+     * Returns how many of the segments come before the last gap that the snapshot covers, and so
+     * can be dropped. Returns 0 if there is no such gap or no mark. {@code names} are the segments'
+     * file names, oldest first.
+     */
     int segmentsBefore(List<String> names) {
         if (start.snapshot() == null || disk.stat(MARK) == null) {
             return 0;
@@ -52,12 +66,18 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
         return before;
     }
 
-    /** Returns whether this segment may begin within the one before it. */
+    /**
+     * Returns whether the named segment is allowed to begin within the one before it: the mark must
+     * exist, and the segment must have a valid header.
+     */
     boolean mayOverlap(String name) {
         return disk.stat(MARK) != null && beginsValidly(name);
     }
 
-    /** Returns whether a segment is readable and valid, and ends just before an index. */
+    /**
+     * Returns whether a segment is readable and valid, and its last entry is the one before index
+     * {@code next}.
+     */
     private boolean endsAt(String name, long next) {
         return isReadableAnd(() -> scan(name, next));
     }
@@ -66,7 +86,11 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
         return isReadableAnd(() -> header(name) != null);
     }
 
-    /** A read error may be what the repair was about, so it counts like damage. */
+    /**
+     * Runs a test that reads a segment, and returns false if the read fails. An unreadable segment
+     * may be the very reason for the repair, so it is treated like a damaged one and does not stop
+     * the start.
+     */
     private static boolean isReadableAnd(BooleanSupplier test) {
         try {
             return test.getAsBoolean();
@@ -92,7 +116,9 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
         return scanner.index() == next && scanner.rest().zeros();
     }
 
-    /** Returns null unless the header is valid, and belongs to this file and cluster. */
+    /**
+     * Reads a segment's header. Returns null if it is invalid, or names another file or cluster.
+     */
     private @Nullable SegmentHeader header(String name) {
         byte[] head = disk.readAll(file(name), SegmentHeader.BYTES);
         if (SegmentHeader.defect(head) != null) {

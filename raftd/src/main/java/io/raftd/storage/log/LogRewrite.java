@@ -13,24 +13,35 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Replaces the lost segments of a running node's log, as far as the node has their entries in
- * memory or can still read them.
+ * Replaces the <i>lost</i> segments of a running node's log: those whose files were deleted,
+ * replaced, truncated or damaged. It writes new segments with the entries that the node has in
+ * memory, and with older ones if it can still read them.
  *
- * <p>Each lost segment gets a new one with the same end, newest first. So from the first rename on,
- * a start never finds a log that is merely shorter: it finds all entries, or a gap. A new segment
- * that begins where the lost one does takes its name. Otherwise the lost file stays, because a
- * start may be able to read the entries that only it has (see {@link CoveredGap}).
+ * <p>Each lost segment gets a new one that ends at the same index, newest first. So if the node
+ * crashes after the first new segment is in place, its next start never finds a log that merely
+ * looks shorter. It finds all entries, or a gap that shows the loss. A new segment that begins at
+ * the same index as the lost one replaces its file. Otherwise the lost file stays, because a start
+ * may be able to read the older entries that only this file has (see {@link CoveredGap}).
  *
  * <p>A new leader may have replaced the end of the log in memory, while the disk still has the old
- * entries. The repair then also deletes the segments that hold only those. It does that first if it
- * can, since a shorter new segment would leave a gap before them.
+ * entries. The repair then also deletes the segments that hold only such outdated entries. It does
+ * that first if it can, because a new segment that ends earlier than the lost one would leave a gap
+ * before them.
  *
- * @param segments the log's own list, which gets each new segment as soon as that has its name
+ * @param segments the log's own list of segments. Each new segment is added as soon as its file has
+ *     its final name.
+ * @param tail the newest durable entries, which the node has in memory
  */
 record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, LogTail tail) {
     private static final int COPY_BYTES = 256 << 10;
 
-    /** Leaves the segments from the last gap on in the list. Returns false if the disk is full. */
+    /**
+     * Replaces the lost segments, and removes all segments before the last remaining gap from the
+     * list. Returns false if the disk is full.
+     *
+     * @param neededFrom the first entry that the node has yet to apply. If it is not in memory, the
+     *     repair tries to read it from the old files.
+     */
     boolean run(long neededFrom) {
         if (isEndLost()
                 && newest().firstIndex() > tail.nextIndex()
@@ -39,7 +50,9 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
         }
         DataFiles.Stat newest = disk.stat(newest().file());
         if (newest != null && newest.size() >= newest().tail()) {
-            // A start might accept these files, and must still do so once two of them overlap.
+            // The newest file still has its full length, so a start might accept the log as it is.
+            // Create the file that tells a start about this repair now, so that it also accepts the
+            // log once a new segment overlaps an old one.
             CoveredGap.expect(disk);
         }
         if (log.firstIndex() <= neededFrom && neededFrom < tail.firstIndex()) {
@@ -52,7 +65,9 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
                 if (segments.stream()
                         .filter(Segment::isLost)
                         .allMatch(each -> each.watch().isDamaged())) {
-                    // Memory lacks these entries, so the files stay as they are for a recovery.
+                    // Entries that the node must still apply are in damaged files and not in
+                    // memory. Stop the node and leave the files as they are, so that an operator
+                    // can try to recover them.
                     throw new StorageFailure(
                             unreadable.kind(), unreadable.advice(), unreadable, false);
                 }
@@ -64,7 +79,8 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     private boolean restoreFrom(long index) {
         for (Segment each : segments) {
             if (each.isLost() && !mustRead(each, index)) {
-                // A deleted file keeps its space while it is open.
+                // Close the lost file if nothing must be read from it. If it was deleted, that
+                // frees its disk space for the new segments.
                 disk.release(each.file());
             }
         }
@@ -86,7 +102,10 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
         return true;
     }
 
-    /** Returns the position of the segment in which the durable entries end. */
+    /**
+     * Returns the position in {@code segments} of the segment in which the log ends according to
+     * {@code tail}. Any later segments hold only entries that a new leader has replaced.
+     */
     private int lastDurable() {
         return (int) segments.stream()
                         .filter(each -> each.firstIndex() <= tail.nextIndex())
@@ -99,15 +118,20 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     }
 
     /**
-     * Returns whether a segment's file may become the newest. A start would take a newest file that
-     * is missing, cut or garbled for a shorter log, but never one that it cannot read.
+     * Returns whether it is safe to delete the segments after this one before it is rewritten. It
+     * is not safe if its file is missing, truncated or garbled: after a crash, a start would take
+     * that for the end of a shorter log, and not notice the lost entries. A file that gives read
+     * errors is safe, because a start fails on it.
      */
     private boolean canEndTheLog(int position) {
         Segment segment = segments.get(position);
         return !segment.isLost() || segment.watch().hasReadError() || hasRecovered(segment);
     }
 
-    /** Deletes the segments after the durable entries, newest first. */
+    /**
+     * Deletes the segments that begin after the end of {@code tail}, newest first. They hold only
+     * entries that a new leader has replaced.
+     */
     private void deleteTruncated() {
         while (newest().firstIndex() > tail.nextIndex()) {
             disk.delete(newest().file());
@@ -116,7 +140,10 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
         }
     }
 
-    /** Returns whether a segment has entries from an index on that are not in memory. */
+    /**
+     * Returns whether a segment has entries at or after {@code index} that are not in memory, and
+     * so must be read from its file.
+     */
     private boolean mustRead(Segment segment, long index) {
         return Math.max(index, segment.firstIndex())
                 < Math.min(tail.firstIndex(), segment.nextIndex());
@@ -126,7 +153,11 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
         return segments.get(segments.size() - 1);
     }
 
-    /** Returns where the new segment begins. A file that can be read again is copied whole. */
+    /**
+     * Returns the first index of the segment that replaces a lost one, if the log is restored from
+     * {@code index} on. If a damaged file turns out to be fully readable again, the new segment
+     * begins where the old one does, so that its older entries are saved too.
+     */
     private long start(Segment lost, long index) {
         boolean whole =
                 index <= lost.firstIndex() || index < lost.nextIndex() && hasRecovered(lost);
@@ -161,15 +192,18 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     }
 
     /**
-     * Writes the entries from {@code start} to before {@code end} as a segment that replaces or
-     * follows the one at a position in the list. Returns false if the disk is full.
+     * Writes the entries from index {@code start} up to but excluding {@code end} as a new segment.
+     * If the lost segment at {@code position} in the list also begins at {@code start}, the new one
+     * replaces it, and otherwise it is inserted after it. Returns false if the disk is full.
      */
     private boolean replace(int position, long start, long end) {
         LogTail rest = tail.from(Math.max(start, tail.firstIndex()));
         Slot place = start < rest.firstIndex()
                 ? log.place(start)
                 : new Slot(start, 0, rest.previousCrc(), rest.previousTerm());
-        // Only a log that was reset may lack the cluster's first entry.
+        // The header says whether the log was reset, that is, emptied on purpose. Set that if the
+        // log has no entries at all, because a start expects any other log that begins at index 1
+        // to have the cluster's first entry.
         SegmentHeader header = log.header(place, tail.nextIndex() == 1);
         String temporary = header.file() + SegmentedLog.TEMP_SUFFIX;
         if (!disk.tryCreate(temporary)) {

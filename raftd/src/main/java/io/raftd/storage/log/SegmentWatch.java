@@ -10,18 +10,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that another program has deleted, replaced or cut the file of a segment, or that the disk
- * has damaged it.
+ * Notices that the file of a log segment is <i>lost</i>: another program has deleted, replaced or
+ * truncated it, or the disk has damaged it.
  *
- * <p>The size does not show a cut in the active segment, because the next write extends the file
- * again and leaves zeros behind. But a cut that loses anything loses the last nonzero bytes of the
- * write before it. So each write leaves a sample of those, which the next check reads back.
+ * <p>The file's size does not reveal a truncation of the segment that is being written, because the
+ * next write extends the file again and leaves a hole of zeros. But a truncation that destroys any
+ * data also destroys the last nonzero bytes of the write before it. So each write records those
+ * bytes as a <i>sample</i>, and the next check reads all samples back.
  */
 final class SegmentWatch {
     private static final int SAMPLE_BYTES = 8;
     private static final int MAX_SAMPLES = 16_384;
 
-    /** After so many failed reads in a row, a file is lost even if a check can read it. */
+    /**
+     * After this many failed reads in a row, the next check declares the file lost without trying
+     * the read again.
+     */
     private static final int MAX_FAILURES = 3;
 
     private final FailStopFiles disk;
@@ -39,13 +43,19 @@ final class SegmentWatch {
         this(disk, name, name);
     }
 
-    /** Watches a file that has yet to be renamed from {@code presentName}. */
+    /**
+     * Watches a file that is still called {@code presentName}, and will be renamed to {@code name}
+     * before the first check.
+     */
     SegmentWatch(FailStopFiles disk, String name, String presentName) {
         this.disk = disk;
         file = KnownFile.of(name, disk.stat(presentName));
     }
 
-    /** Notes that the bytes of a buffer, from its start to its limit, are now at a position. */
+    /**
+     * Records a sample of a write: the buffer's bytes, from index 0 to its limit, were written at
+     * {@code position} in the file.
+     */
     void written(long position, ByteBuffer bytes) {
         int end = bytes.limit();
         while (end >= Long.BYTES && bytes.getLong(end - Long.BYTES) == 0) {
@@ -66,9 +76,12 @@ final class SegmentWatch {
     }
 
     /**
-     * Checks the file, which must have that many bytes.
+     * Checks that the file is still the same one, has at least {@code bytes} bytes, and contains
+     * the samples. It also repeats a read that has failed since the last check. {@link #loss} then
+     * has the result.
      *
-     * @param growing whether a write may follow, so that the last sample is still needed
+     * @param growing whether more writes may follow. The last sample is then kept for the next
+     *     check, to reveal a truncation before the next write.
      */
     void check(long bytes, boolean growing) {
         loss = loss == null ? file.loss(disk, bytes) : loss;
@@ -93,7 +106,10 @@ final class SegmentWatch {
         trial = null;
     }
 
-    /** Runs a read of the file. If it fails, and again in the next check, the file is lost. */
+    /**
+     * Runs a read of the file, and returns its result or rethrows its failure. The next
+     * {@link #check} repeats a failed read, and declares the file lost if it fails again.
+     */
     <T> T reading(Supplier<T> read) {
         try {
             T found = read.get();
@@ -109,17 +125,23 @@ final class SegmentWatch {
         }
     }
 
-    /** Has the next check try a read. */
+    /** Makes the next {@link #check} run this read, and declare the file lost if it fails. */
     void suspect(Supplier<?> read) {
         trial = read;
     }
 
-    /** Returns whether the file is lost although it is in place, with its whole length. */
+    /**
+     * Returns whether the file is lost because its content is corrupt or unreadable, although it is
+     * still in place and has its full length.
+     */
     boolean isDamaged() {
         return damaged;
     }
 
-    /** Returns whether the file is lost because a read failed, as opposed to giving wrong bytes. */
+    /**
+     * Returns whether the file is lost because the disk reported an error for a read, as opposed to
+     * returning wrong bytes.
+     */
     boolean hasReadError() {
         return readError;
     }
@@ -130,7 +152,7 @@ final class SegmentWatch {
         return found.flip().equals(sample.bytes);
     }
 
-    /** Says what a check has found, or returns null. */
+    /** Returns a message that says how the file was lost, or null if no check has found it lost. */
     @Nullable
     String loss() {
         return loss;
