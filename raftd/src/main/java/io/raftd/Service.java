@@ -504,9 +504,8 @@ final class Service {
             String rest = "";
             if (!changed.isEmpty()) {
                 DaemonConfig.of(current);
-                log.warn(
-                        "{} changed; next: restart raftd to apply the change",
-                        Phrases.and(changed));
+                log.warn(Advice.join(
+                        Phrases.and(changed) + " changed", "restart raftd to apply the change"));
                 rest = ", but needs a restart for " + Phrases.and(changed);
             }
             noteReload(

@@ -8,6 +8,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.io.Closeable;
 import java.time.Duration;
@@ -35,7 +36,7 @@ public final class AsyncClient implements Executor, Closeable {
     private static final int REQUEST_BYTES = 1024;
 
     private static final Outcome CLOSED =
-            Outcome.of(ErrorCode.INTERRUPTED, "the client is closed", List.of());
+            Outcome.of(ErrorCode.INTERRUPTED, Advice.of("the client is closed"), List.of());
 
     final RoutingTable routes;
     final RequestPipeline pipeline;
@@ -100,8 +101,10 @@ public final class AsyncClient implements Executor, Closeable {
             pendingBytes.addAndGet(-bytes);
             return CompletableFuture.completedFuture(Outcome.of(
                     ErrorCode.BUSY,
-                    "this client has " + Phrases.size(MAX_PENDING_BYTES)
-                            + " of pending requests; next: wait for earlier requests to finish",
+                    Advice.of(
+                            "this client has " + Phrases.size(MAX_PENDING_BYTES)
+                                    + " of pending requests",
+                            "wait for earlier requests to finish"),
                     List.of()));
         }
         CompletableFuture<Outcome> result = new CompletableFuture<>();

@@ -6,6 +6,7 @@ import io.raftd.client.RoutingTable.Route;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,7 +102,7 @@ final class Broadcast implements RequestDriver {
 
     private @Nullable RequestStep advance(Peer peer, Target target) {
         if (!anyCluster && routes.isForeign(peer) && !target.sent) {
-            String cause = routes.mismatch(peer.node, peer.cluster);
+            Advice cause = Advice.of(routes.mismatch(peer.node, peer.cluster));
             target.outcome = failure(peer, ErrorCode.MISMATCH, cause);
             return null;
         }
@@ -155,7 +156,7 @@ final class Broadcast implements RequestDriver {
     }
 
     @Override
-    public void lost(Endpoint from, boolean complete, String cause, long now) {
+    public void lost(Endpoint from, boolean complete, Advice cause, long now) {
         target(from).sent = false;
     }
 
@@ -189,8 +190,9 @@ final class Broadcast implements RequestDriver {
             if (!target.duplicate) {
                 Outcome outcome = target.outcome;
                 if (outcome == null) {
-                    String cause =
-                            peer.state == LinkState.OPEN ? "no answer in time" : peer.cause();
+                    Advice cause = peer.state == LinkState.OPEN
+                            ? Advice.of("no answer in time")
+                            : peer.cause();
                     outcome = failure(peer, ErrorCode.UNREACHABLE, cause);
                 }
                 target.contact = peer.contact(outcome.code());
@@ -200,8 +202,8 @@ final class Broadcast implements RequestDriver {
         return collected;
     }
 
-    private static Outcome failure(Peer peer, ErrorCode code, String cause) {
-        return Outcome.of(code, cause, List.of(new EndpointCause(peer.endpoint, cause)));
+    private static Outcome failure(Peer peer, ErrorCode code, Advice cause) {
+        return Outcome.of(code, cause, List.of(new EndpointCause(peer.endpoint, cause.toString())));
     }
 
     private Target target(Endpoint endpoint) {

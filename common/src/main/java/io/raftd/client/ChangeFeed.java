@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.Advice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,7 +194,7 @@ public final class ChangeFeed {
         }
 
         @Override
-        public void lost(Endpoint from, boolean complete, String cause, long now) {
+        public void lost(Endpoint from, boolean complete, Advice cause, long now) {
             ended = true;
         }
 

@@ -7,9 +7,11 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.tls.TlsException;
 import java.io.EOFException;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -166,7 +169,9 @@ final class NodeConnection {
         if (frame.kind() == FrameKind.REFUSED) {
             Refused refused = Refused.parseFrom(frame.header());
             ErrorCode code = ErrorCode.of(refused.getCode());
-            fail(code == null ? ErrorCode.MISMATCH : code, cause(refused.getMessage(), "refused"));
+            fail(
+                    code == null ? ErrorCode.MISMATCH : code,
+                    cause(WireAdvice.of(refused), "refused"));
             if (code == ErrorCode.DENIED
                     && welcome == null
                     && !engine.hello.getUser().isEmpty()) {
@@ -243,27 +248,33 @@ final class NodeConnection {
     }
 
     private void fail(IOException e) {
-        fail(
-                e instanceof TlsException ? ErrorCode.DENIED : ErrorCode.UNREACHABLE,
-                cause(e.getMessage(), e.getClass().getSimpleName()));
+        if (e instanceof TlsException tls) {
+            fail(ErrorCode.DENIED, cause(tls.advice(), "refused"));
+        } else {
+            Advice error = Advice.of(Objects.requireNonNullElse(e.getMessage(), ""));
+            fail(ErrorCode.UNREACHABLE, cause(error, e.getClass().getSimpleName()));
+        }
     }
 
     /** Closes the connection and reports the failure to the pipeline. */
-    void fail(ErrorCode code, String cause) {
+    void fail(ErrorCode code, Advice cause) {
         close();
         pipeline.failed(this, code, cause);
     }
 
-    /** Works like {@link #fail(ErrorCode, String)} for a node that has fallen silent. */
+    /** Works like {@link #fail(ErrorCode, Advice)} for a node that has fallen silent. */
     void timeOut(String cause) {
-        fail(ErrorCode.UNREACHABLE, cause);
+        fail(ErrorCode.UNREACHABLE, Advice.of(cause));
         pipeline.timedOut(endpoint);
     }
 
-    private static String cause(@Nullable String text, String fallback) {
-        return text == null || text.isEmpty()
-                ? fallback
-                : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+    /** Makes a message fit into a sentence. */
+    private static Advice cause(Advice advice, String fallback) {
+        String text = advice.problem();
+        return advice.about(
+                text.isEmpty()
+                        ? fallback
+                        : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1));
     }
 
     /** Closes the connection without reporting a failure. */

@@ -4,8 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 
 import java.util.List;
 
@@ -16,13 +19,25 @@ import java.util.List;
  * @param response the node's response, empty if no node gave a definite answer
  * @param body the body of the response
  * @param causes the reason why each endpoint failed, empty if a node served the request
+ * @param advice the parts of {@code message}: the problem, and the steps that solve it
  */
 public record Outcome(
         ErrorCode code,
         String message,
         Response response,
         ByteString body,
-        List<EndpointCause> causes) {
+        List<EndpointCause> causes,
+        Advice advice) {
+    /** Creates an outcome whose advice is read from the text of the message. */
+    public Outcome(
+            ErrorCode code,
+            String message,
+            Response response,
+            ByteString body,
+            List<EndpointCause> causes) {
+        this(code, message, response, body, causes, WireText.advice(message));
+    }
+
     /** Returns whether the request succeeded. */
     public boolean ok() {
         return code == ErrorCode.OK;
@@ -41,10 +56,12 @@ public record Outcome(
 
     static Outcome answered(ErrorCode code, Response response, byte[] body) {
         ByteString wrapped = UnsafeByteOperations.unsafeWrap(body);
-        return new Outcome(code, response.getMessage(), response, wrapped, List.of());
+        return new Outcome(
+                code, response.getMessage(), response, wrapped, List.of(), WireAdvice.of(response));
     }
 
-    static Outcome of(ErrorCode code, String message, List<EndpointCause> causes) {
-        return new Outcome(code, message, Response.getDefaultInstance(), ByteString.EMPTY, causes);
+    static Outcome of(ErrorCode code, Advice why, List<EndpointCause> causes) {
+        return new Outcome(
+                code, why.toString(), Response.getDefaultInstance(), ByteString.EMPTY, causes, why);
     }
 }

@@ -7,9 +7,11 @@ import io.raftd.client.RoutingTable.Peer;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +101,7 @@ final class PinnedConnection {
             opened(current, welcome, now);
         }
         if (unanswered > 0 && now - Math.max(busySince, current.lastAnswerAt()) > timeout / 2) {
-            current.fail(ErrorCode.UNREACHABLE, "no answer for half the timeout");
+            current.fail(ErrorCode.UNREACHABLE, Advice.of("no answer for half the timeout"));
         }
         if (current.isClosed()) {
             connection = null;
@@ -116,7 +118,7 @@ final class PinnedConnection {
         routes.settle();
         String mismatch = routes.mismatch(welcome);
         if (mismatch != null) {
-            current.fail(ErrorCode.MISMATCH, mismatch);
+            current.fail(ErrorCode.MISMATCH, Advice.of(mismatch));
         } else if (isWrongNode(current.endpoint)) {
             state = State.MOVING;
             resumeAt = failures++ == 0 ? now : now + routes.backoff(failures);
@@ -171,7 +173,7 @@ final class PinnedConnection {
                 return new RequestStep.Renew();
             }
             if (verdict == Verdict.AGAIN && state == State.DENIED) {
-                verdict = outcome.end(ErrorCode.DENIED, "the login was refused");
+                verdict = outcome.end(ErrorCode.DENIED, Advice.of("the login was refused"));
             }
             if (verdict == Verdict.FINAL || now >= deadline) {
                 return new RequestStep.End();
@@ -199,7 +201,7 @@ final class PinnedConnection {
         public void answered(Endpoint from, Response response, byte[] body, long now) {
             stopWaiting();
             ErrorCode code = ErrorCode.of(response.getCode());
-            verdict = outcome.answered(code, response.getMessage());
+            verdict = outcome.answered(code, WireAdvice.of(response));
             if (verdict != Verdict.AGAIN) {
                 failures = 0;
                 answer = code == outcome.code() ? response : answer;
@@ -212,14 +214,14 @@ final class PinnedConnection {
         }
 
         @Override
-        public void lost(Endpoint from, boolean complete, String cause, long now) {
+        public void lost(Endpoint from, boolean complete, Advice cause, long now) {
             stopWaiting();
             verdict = outcome.lost(complete, cause);
         }
 
         @Override
         public void interrupted() {
-            verdict = outcome.end(ErrorCode.INTERRUPTED, "interrupted");
+            verdict = outcome.end(ErrorCode.INTERRUPTED, Advice.of("interrupted"));
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.Advice;
 
 /**
  * Decides where to send a request and when to finish it. A driver does no I/O. Instead it returns
@@ -35,7 +36,7 @@ interface RequestDriver {
      *
      * @param complete whether the node may have received the whole request
      */
-    void lost(Endpoint from, boolean complete, String cause, long now);
+    void lost(Endpoint from, boolean complete, Advice cause, long now);
 
     /**
      * Records that the caller has stopped waiting. The next step must be {@link RequestStep.End}.

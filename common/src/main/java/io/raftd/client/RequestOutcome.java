@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Advice;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,10 @@ final class RequestOutcome {
 
     private final RetryPolicy policy;
     private int unanswered;
-    private @Nullable String doubt;
+    private @Nullable Advice doubt;
     private boolean logged;
     private ErrorCode code = ErrorCode.UNREACHABLE;
-    private String message = "";
+    private Advice message = Advice.NONE;
 
     RequestOutcome(RetryPolicy policy) {
         this.policy = policy;
@@ -50,7 +51,7 @@ final class RequestOutcome {
      *
      * @param complete whether the node may have received the whole request
      */
-    Verdict lost(boolean complete, String cause) {
+    Verdict lost(boolean complete, Advice cause) {
         unanswered--;
         if (complete && policy != RetryPolicy.READ) {
             doubt = cause;
@@ -64,10 +65,10 @@ final class RequestOutcome {
      *
      * @param known the answer's error code, or null if this client does not recognize the code
      */
-    Verdict answered(@Nullable ErrorCode known, String text) {
+    Verdict answered(@Nullable ErrorCode known, Advice text) {
         unanswered--;
         if (known == null) {
-            doubt = "the answer has an unknown error code: " + text;
+            doubt = text.within("the answer has an unknown error code");
             return end(ErrorCode.FAILED, doubt);
         }
         return switch (known) {
@@ -79,7 +80,7 @@ final class RequestOutcome {
             case NOT_LEADER ->
                 isLeadersRefusal(code)
                         ? Verdict.AGAIN
-                        : again(ErrorCode.NO_LEADER, "cannot reach the leader: " + text);
+                        : again(ErrorCode.NO_LEADER, text.within("cannot reach the leader"));
             case NO_LEADER, NO_QUORUM, BUSY, NO_SPACE -> again(known, text);
             case STATE_FULL -> unanswered > 0 ? again(known, text) : end(known, text);
             case DENIED -> isWrite() && unanswered > 0 ? again(known, text) : end(known, text);
@@ -100,13 +101,13 @@ final class RequestOutcome {
     }
 
     /** Finishes the request with a code from a node or from the client itself. */
-    Verdict end(ErrorCode known, String text) {
+    Verdict end(ErrorCode known, Advice text) {
         code = known;
         message = text;
         return Verdict.FINAL;
     }
 
-    private Verdict again(ErrorCode known, String text) {
+    private Verdict again(ErrorCode known, Advice text) {
         end(known, text);
         return Verdict.AGAIN;
     }
@@ -133,10 +134,10 @@ final class RequestOutcome {
      * Returns the last answer's message, or the reason why the outcome is unknown. The initial
      * message is empty.
      */
-    String message() {
+    Advice message() {
         if (!isInDoubt()) {
             return message;
         }
-        return doubt == null ? "the request was sent but not answered" : doubt;
+        return doubt == null ? Advice.of("the request was sent but not answered") : doubt;
     }
 }

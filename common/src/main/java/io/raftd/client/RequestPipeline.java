@@ -5,9 +5,11 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -174,9 +176,9 @@ final class RequestPipeline {
             call.attempts.add(new Attempt(to, endOffset, now));
             call.sent = true;
         } else {
-            Response tooLarge = Response.newBuilder()
+            Response tooLarge = WireAdvice.response(Advice.of(
+                            "key and value are larger than " + Phrases.size(to.maxRequest())))
                     .setCode(ErrorCode.TOO_LARGE.number())
-                    .setMessage("key and value are larger than " + Phrases.size(to.maxRequest()))
                     .build();
             call.driver.answered(to.endpoint, tooLarge, Frame.EMPTY, now);
         }
@@ -301,7 +303,7 @@ final class RequestPipeline {
     }
 
     /** Reports every unanswered attempt on a failed connection as lost. */
-    void failed(NodeConnection connection, ErrorCode code, String cause) {
+    void failed(NodeConnection connection, ErrorCode code, Advice cause) {
         long now = engine.nanoTime();
         routes.failed(connection.endpoint, code, cause, now);
         for (PendingCall call : calls.values()) {

@@ -4,10 +4,12 @@ import io.raftd.client.RoutingTable.LinkState;
 import io.raftd.client.RoutingTable.Peer;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Response;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -190,7 +192,8 @@ final class RetryingRequest implements RequestDriver {
         }
         PeerState at = at(from);
         at.waiting = false;
-        at.cause = response.getMessage();
+        Advice said = WireAdvice.of(response);
+        at.cause = said.toString();
         ErrorCode code = ErrorCode.of(response.getCode());
         if (routes.followRedirect(response)) {
             namedLeader = routes.leader();
@@ -200,7 +203,7 @@ final class RetryingRequest implements RequestDriver {
                 && target == null
                 && routes.peer(from).cluster.isEmpty()
                 && !routes.cluster().isEmpty();
-        switch (result.answered(code, outsider ? "no leader" : response.getMessage())) {
+        switch (result.answered(code, outsider ? Advice.of("no leader") : said)) {
             case AGAIN -> at.retryAt = now + routes.backoff(at.refusals++);
             case EXPIRED -> {
                 expired = !renewed;
@@ -219,13 +222,13 @@ final class RetryingRequest implements RequestDriver {
     }
 
     @Override
-    public void lost(Endpoint from, boolean complete, String cause, long now) {
+    public void lost(Endpoint from, boolean complete, Advice cause, long now) {
         PeerState at = at(from);
         at.waiting = false;
-        at.cause = cause;
+        at.cause = cause.toString();
         if (result.lost(
                         complete,
-                        "the connection to " + from + " closed before the answer: " + cause)
+                        cause.within("the connection to " + from + " closed before the answer"))
                 == RequestOutcome.Verdict.FINAL) {
             end(result.message());
         }
@@ -236,11 +239,11 @@ final class RetryingRequest implements RequestDriver {
         if (outcome != null) {
             return;
         }
-        result.end(ErrorCode.INTERRUPTED, "interrupted");
+        result.end(ErrorCode.INTERRUPTED, Advice.of("interrupted"));
         end(
                 result.code() == ErrorCode.INTERRUPTED
                         ? result.message()
-                        : "interrupted after the request was sent");
+                        : Advice.of("interrupted after the request was sent"));
     }
 
     /** Returns the peer to send to now, or null. */
@@ -427,7 +430,7 @@ final class RetryingRequest implements RequestDriver {
         if (barred != null && !isWaiting()) {
             endFor(barred);
         } else if (target == null && now >= clusterUndecidedUntil()) {
-            String ambiguity = isStrict() && routes.division() != null
+            Advice ambiguity = isStrict() && routes.division() != null
                     ? routes.division()
                     : routes.ambiguity();
             if (ambiguity != null) {
@@ -436,7 +439,7 @@ final class RetryingRequest implements RequestDriver {
         }
     }
 
-    private String unknownNode(String name) {
+    private Advice unknownNode(String name) {
         Set<String> ids = new TreeSet<>();
         for (Peer peer : routes.peers()) {
             if (!peer.node.isEmpty()) {
@@ -445,8 +448,8 @@ final class RetryingRequest implements RequestDriver {
         }
         String problem = "no node " + WireText.quoted(name);
         return ids.isEmpty()
-                ? problem
-                : Advice.join(
+                ? Advice.of(problem)
+                : Advice.of(
                         problem,
                         Objects.requireNonNullElse(Spelling.closest(name, ids), Phrases.or(ids)));
     }
@@ -465,7 +468,7 @@ final class RetryingRequest implements RequestDriver {
 
     private void endFor(Peer barred) {
         if (isForeign(barred)) {
-            result.end(ErrorCode.MISMATCH, routes.mismatch(barred.node, barred.cluster));
+            result.end(ErrorCode.MISMATCH, Advice.of(routes.mismatch(barred.node, barred.cluster)));
         } else {
             result.end(barred.failure, barred.cause);
         }
@@ -474,25 +477,25 @@ final class RetryingRequest implements RequestDriver {
 
     private void timeOut() {
         String within = " within " + Phrases.duration(timeout / MILLISECOND);
-        String message = result.message();
+        Advice message = result.message();
         // Report "nothing changed" only if there was no leader. A node that answered "busy" may
         // still finish the requested work, such as a snapshot.
-        String unchanged =
-                result.isWrite() && result.code() == ErrorCode.NO_LEADER ? "; nothing changed" : "";
+        boolean unchanged = result.isWrite() && result.code() == ErrorCode.NO_LEADER;
         Peer turningAway = turningAway();
         if (turningAway != null) {
             result.end(
                     ErrorCode.BUSY,
-                    (turningAway.node.isEmpty() ? turningAway.endpoint : turningAway.node)
-                            + " refuses the connection: " + turningAway.cause);
+                    turningAway.cause.within(
+                            (turningAway.node.isEmpty() ? turningAway.endpoint : turningAway.node)
+                                    + " refuses the connection"));
             end(result.message());
             return;
         }
         switch (result.code()) {
             case UNREACHABLE -> endUnreachable(within);
-            case UNKNOWN_OUTCOME -> end("no result" + within + ": " + message);
+            case UNKNOWN_OUTCOME -> end(message.within("no result" + within));
 
-            default -> end(message + unchanged);
+            default -> end(unchanged ? message.withoutEffect() : message);
         }
     }
 
@@ -530,10 +533,10 @@ final class RetryingRequest implements RequestDriver {
             String problem = target + " does not answer" + (isWaiting() ? within : "");
             outcome = Outcome.of(
                     ErrorCode.UNREACHABLE,
-                    Advice.join(problem, "check that node, or run: raftctl doctor"),
+                    Advice.of(problem, Step.of("check that node, or run:").command("doctor")),
                     List.of(new EndpointCause(only.endpoint, cause(only))));
         } else {
-            end(isWaiting() ? "no answer" + within : "no node answers");
+            end(Advice.of(isWaiting() ? "no answer" + within : "no node answers"));
         }
     }
 
@@ -546,9 +549,10 @@ final class RetryingRequest implements RequestDriver {
         return false;
     }
 
-    private void end(String message) {
+    private void end(Advice message) {
         boolean unknown = result.code() == ErrorCode.UNKNOWN_OUTCOME;
-        String text = unknown ? message + "; it may still take effect" : message;
+        Advice text =
+                unknown ? message.about(message.problem() + "; it may still take effect") : message;
         outcome = Outcome.of(result.code(), text, causes());
     }
 
@@ -563,7 +567,7 @@ final class RetryingRequest implements RequestDriver {
     private String cause(Peer peer) {
         boolean redialling = at(peer).refusalsAtRedial > 0 && peer.failures == 0;
         if (peer.state != LinkState.OPEN && !redialling) {
-            return peer.cause();
+            return peer.cause().toString();
         }
         if (isForeign(peer)) {
             return routes.mismatch(peer.node, peer.cluster);

@@ -7,6 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -97,7 +98,7 @@ final class RoutingTable {
 
         int failures;
         ErrorCode failure = ErrorCode.UNREACHABLE;
-        String cause = "not tried";
+        Advice cause = Advice.of("not tried");
 
         Peer(Endpoint endpoint) {
             this.endpoint = endpoint;
@@ -172,8 +173,8 @@ final class RoutingTable {
         }
 
         /** Returns the reason why the connection is not open. */
-        String cause() {
-            return state == LinkState.CLOSED || failures > 0 ? cause : "no answer yet";
+        Advice cause() {
+            return state == LinkState.CLOSED || failures > 0 ? cause : Advice.of("no answer yet");
         }
     }
 
@@ -355,19 +356,20 @@ final class RoutingTable {
 
     /** Returns an error message if the choice of cluster is ambiguous, otherwise null. */
     @Nullable
-    String ambiguity() {
+    Advice ambiguity() {
         return choice.isAmbiguous() ? twoClusters() : null;
     }
 
     /** Returns that message whenever the endpoints lead to two clusters, even if one fits. */
     @Nullable
-    String division() {
+    Advice division() {
         return choice.isDivided() ? twoClusters() : null;
     }
 
-    private String twoClusters() {
-        return "the endpoints lead to two clusters, " + choice.describe()
-                + "; next: list the endpoints of one cluster only, or add --cluster ID";
+    private Advice twoClusters() {
+        return Advice.of(
+                "the endpoints lead to two clusters, " + choice.describe(),
+                "list the endpoints of one cluster only, or add --cluster ID");
     }
 
     /** Makes the choice of cluster final. Call this before sending a request. */
@@ -442,7 +444,7 @@ final class RoutingTable {
      *
      * @param code UNREACHABLE, or the specific error if the handshake was rejected
      */
-    void failed(Endpoint to, ErrorCode code, String cause, long now) {
+    void failed(Endpoint to, ErrorCode code, Advice cause, long now) {
         Peer peer = peer(to);
         setState(peer, LinkState.CLOSED, now);
         peer.failure = code;

@@ -2,6 +2,7 @@ package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.FramePrefix;
+import io.raftd.text.Step;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
@@ -129,7 +130,7 @@ final class TlsStream implements ByteStream {
                 ? rejected
                 : new TlsException(
                         "the TLS handshake with " + endpoint + " failed: " + failure.getMessage(),
-                        "raftctl tls show " + endpoint);
+                        Step.run("tls", "show", endpoint));
     }
 
     /** Sends the alert that the engine has queued, so that the node can log the failure too. */

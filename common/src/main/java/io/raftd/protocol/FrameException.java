@@ -1,5 +1,7 @@
 package io.raftd.protocol;
 
+import io.raftd.text.Advice;
+
 import java.io.IOException;
 
 /**
@@ -8,10 +10,21 @@ import java.io.IOException;
  */
 public final class FrameException extends IOException {
     private final ErrorCode code;
+    private final Advice advice;
 
     public FrameException(ErrorCode code, String message) {
-        super(message);
+        this(code, Advice.of(message));
+    }
+
+    public FrameException(ErrorCode code, Advice advice) {
+        super(advice.toString());
         this.code = code;
+        this.advice = advice;
+    }
+
+    /** Returns the parts of the message. */
+    public Advice advice() {
+        return advice;
     }
 
     /** Returns the code to send back in a REFUSED frame. */

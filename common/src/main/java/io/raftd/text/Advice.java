@@ -1,15 +1,21 @@
 package io.raftd.text;
 
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A problem and the steps that solve it. On a terminal, the steps go below the problem. In a log
- * and on the wire, both share one line: {@code problem; next: step; step}.
+ * A problem and the steps that solve it. On a terminal, the steps go below the problem. In a log,
+ * and for older clients, all shares one line: {@code problem; nothing changed; next: step; step}.
+ *
+ * @param unchanged whether the reader is told that the request had no effect
  */
-public record Advice(String problem, List<Step> steps) implements Serializable {
-    /** The words with which a problem ends if the request had no effect. */
+public record Advice(String problem, boolean unchanged, List<Step> steps) implements Serializable {
+    /** The words that follow the problem if the request had no effect. */
     public static final String UNCHANGED = "nothing changed";
+
+    /** Says nothing. */
+    public static final Advice NONE = of("");
 
     static final String NEXT = "; next: ";
     static final String SEPARATOR = "; ";
@@ -18,8 +24,17 @@ public record Advice(String problem, List<Step> steps) implements Serializable {
         steps = List.copyOf(steps);
     }
 
+    public Advice(String problem, List<Step> steps) {
+        this(problem, false, steps);
+    }
+
+    /** Returns advice whose steps are prose. A raftctl command needs a {@link Step}. */
     public static Advice of(String problem, String... steps) {
         return new Advice(problem, Steps.prose(steps));
+    }
+
+    public static Advice of(String problem, Step step) {
+        return new Advice(problem, List.of(step));
     }
 
     /** Returns the one-line message for a problem and its steps. */
@@ -27,14 +42,36 @@ public record Advice(String problem, List<Step> steps) implements Serializable {
         return of(problem, steps).toString();
     }
 
+    /** Returns a copy with one more step. */
+    public Advice then(Step step) {
+        List<Step> all = new ArrayList<>(steps);
+        all.add(step);
+        return new Advice(problem, unchanged, all);
+    }
+
+    /** Returns a copy with the same steps for another problem. */
+    public Advice about(String otherProblem) {
+        return new Advice(otherProblem, unchanged, steps);
+    }
+
     /** Returns a copy whose problem starts with {@code context} and a colon. */
     public Advice within(String context) {
-        return new Advice(context + ": " + problem, steps);
+        return about(context + ": " + problem);
+    }
+
+    /** Returns a copy which adds that nothing changed. */
+    public Advice withoutEffect() {
+        return new Advice(problem, true, steps);
+    }
+
+    /** Returns the message without its steps. */
+    public String summary() {
+        return unchanged ? problem + SEPARATOR + UNCHANGED : problem;
     }
 
     /** Returns the escaped text for a terminal, with each step on its own line. */
     public String text() {
-        StringBuilder text = new StringBuilder(TerminalText.escape(problem));
+        StringBuilder text = new StringBuilder(TerminalText.escape(summary()));
         String prefix = "\n  next: ";
         for (Step step : steps) {
             text.append(prefix).append(TerminalText.escape(step.toString()));
@@ -47,7 +84,7 @@ public record Advice(String problem, List<Step> steps) implements Serializable {
     @Override
     public String toString() {
         return steps.isEmpty()
-                ? problem
-                : problem + NEXT + String.join(SEPARATOR, Steps.lines(steps));
+                ? summary()
+                : summary() + NEXT + String.join(SEPARATOR, Steps.lines(steps));
     }
 }

@@ -1,17 +1,23 @@
 package io.raftd.text;
 
+import java.util.List;
+
 /** What raftd and raftctl say of a second process on a copy of a member's data directory. */
 public final class CopyAdvice {
     private CopyAdvice() {}
 
     public static Advice of(String id, String original) {
-        return Advice.of(
+        return new Advice(
                 "this " + id + " is a copy of the node that runs at " + original,
-                "to make it a cluster of its own, stop all copies, and run on one:",
-                "raftctl snapshot save copy.snap --data-dir DIR",
-                "raftctl snapshot restore copy.snap --data-dir NEW --id " + id
-                        + " --listen HOST:PORT",
-                "to move " + id + " instead, stop both, and go on with the one that has the newer"
-                        + " writes: raftctl log show --data-dir DIR");
+                List.of(
+                        Step.of("to make it a cluster of its own, stop all copies, and run"
+                                + " on one:"),
+                        Step.run("snapshot", "save", "copy.snap", "--data-dir", "DIR"),
+                        Step.run(
+                                List.of("snapshot", "restore", "copy.snap", "--data-dir", "NEW"),
+                                List.of("--id", id, "--listen", "HOST:PORT")),
+                        Step.of("to move " + id + " instead, stop both, and go on with the one that"
+                                        + " has the newer writes:")
+                                .command("log", "show", "--data-dir", "DIR")));
     }
 }

@@ -1,11 +1,11 @@
 package io.raftd.text;
 
-/** Why there is no connection to a node. */
+/** The kind of reason why one node has no connection to another. */
 public enum LinkFailure {
-    /** The host answered that nothing listens on the port. */
-    REFUSED,
-    /** The node was reached, but one end did not accept the other. */
+    /** The other node was reached, but one end did not accept the other. */
     REJECTED,
+    /** A fault that was injected on purpose cuts the link. */
     INJECTED,
+    /** The network or the other node does not work. */
     OTHER
 }

@@ -11,6 +11,12 @@ public final class Phrases {
 
     private Phrases() {}
 
+    /** Puts a name and a colon before a sentence, unless that would only repeat its first word. */
+    public static String about(String name, String sentence) {
+        boolean named = sentence.startsWith(name + " ") || sentence.startsWith(name + ":");
+        return named ? sentence : name + ": " + sentence;
+    }
+
     /** Returns a list such as "n1, n2 and n3". */
     public static String and(Collection<?> items) {
         return join(items, " and ");

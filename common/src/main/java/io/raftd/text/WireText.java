@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the messages that the protocol carries as plain text: in a response, a status, an event, or
- * a recording of those. Nodes of every feature level write these forms, so they must not change.
+ * Takes apart the messages of releases up to 1.3.0, which sent them only as plain text. Their
+ * clients do the same to our lines, so the forms that this class reads must not change.
  *
- * <p>No other class may take one of the project's messages apart. Within a process, pass an
- * {@link Advice} or another value with fields.
+ * <p>No other class may take one of the project's messages apart, and this one is only for text
+ * that has come without its parts: from an older node, an older journal, a recording, or a program
+ * that uses one of the client's older constructors. Otherwise, pass an {@link Advice} around.
  */
 public final class WireText {
     private static final String UNCHANGED = SEPARATOR + Advice.UNCHANGED;
@@ -26,9 +26,6 @@ public final class WireText {
     private static final String COMMAND =
             "(|[^;]*?: )raftctl((?: " + WORD + ")++)(?=; |, then |\\z)";
 
-    /** A node's reason for having no connection to a peer. */
-    public record LinkProblem(String peer, String cause) {}
-
     private WireText() {}
 
     /** Quotes what a user wrote for a message, so that no part of it is read as a step. */
@@ -38,11 +35,16 @@ public final class WireText {
 
     /** Splits a message. The result has no steps if the message gives no advice. */
     public static Advice advice(String message) {
+        if (message.isEmpty()) {
+            return Advice.NONE;
+        }
         int at = message.indexOf(NEXT);
-        return at < 0
-                ? Advice.of(message)
-                : new Advice(
-                        message.substring(0, at), steps(message.substring(at + NEXT.length())));
+        String summary = at < 0 ? message : message.substring(0, at);
+        boolean unchanged = summary.endsWith(UNCHANGED);
+        return new Advice(
+                summary.substring(0, summary.length() - (unchanged ? UNCHANGED.length() : 0)),
+                unchanged,
+                at < 0 ? List.of() : steps(message.substring(at + NEXT.length())));
     }
 
     private static List<Step> steps(String text) {
@@ -64,7 +66,7 @@ public final class WireText {
         return steps;
     }
 
-    /** The wire carries no deeds, so a person must judge a condition or an alternative. */
+    /** A person must judge a condition or an alternative. */
     private static Step step(String text) {
         return text.matches("(if|or|then)\\b.*") ? Step.note(text) : Step.of(text);
     }
@@ -77,48 +79,17 @@ public final class WireText {
                 .toList();
     }
 
-    /** Returns a message without its steps. */
-    public static String problem(String message) {
-        return advice(message).problem();
-    }
-
-    /** Returns whether a message says that nothing changed. */
-    public static boolean saysUnchanged(String message) {
-        return problem(message).endsWith(UNCHANGED);
-    }
-
-    /** Returns a message without its steps, and without saying that nothing changed. */
-    public static String cause(String message) {
-        String problem = problem(message);
-        return saysUnchanged(message)
-                ? problem.substring(0, problem.length() - UNCHANGED.length())
-                : problem;
-    }
-
-    /** Returns whether a message starts with the id of this node. */
-    public static boolean startsWithNode(String message, String node) {
-        return message.startsWith(node + " ") || message.startsWith(node + ":");
-    }
-
-    /** Returns whether the steps of a message include this command. */
-    public static boolean suggests(String message, Step command) {
-        return advice(message).steps().stream()
-                .anyMatch(step -> step.arguments().equals(command.arguments()));
-    }
-
     /** Returns whether a node's error in an older recording means that the node stayed silent. */
     public static boolean saysNoAnswer(String error) {
         return error.startsWith("no answer");
     }
 
-    /** Classifies the error of a connection, which nodes and the JDK report only as text. */
-    public static LinkFailure linkFailure(@Nullable String error) {
-        if ("connection refused".equalsIgnoreCase(error)) {
-            return LinkFailure.REFUSED;
-        } else if (error != null && error.contains("injected fault")) {
+    /** Classifies the cause of a broken link. */
+    public static LinkFailure linkFailure(String cause) {
+        if (cause.contains("injected fault")) {
             return LinkFailure.INJECTED;
         }
-        return error != null && error.matches("(?s)refused, .*|.*(certificate|TLS|feature level).*")
+        return cause.matches("(?s)refused, .*|.*(certificate|TLS|feature level).*")
                 ? LinkFailure.REJECTED
                 : LinkFailure.OTHER;
     }
@@ -126,6 +97,7 @@ public final class WireText {
     /** Splits one of the connection problems that a status lists. */
     public static LinkProblem linkProblem(String problem) {
         String[] parts = problem.split(": ", 2);
-        return new LinkProblem(parts[0], parts.length < 2 ? "" : parts[1]);
+        String cause = parts.length < 2 ? "" : parts[1];
+        return new LinkProblem(parts[0], linkFailure(cause), cause);
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.tls;
 
 import io.raftd.files.Sha256;
+import io.raftd.text.Step;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -119,12 +120,12 @@ public final class Certificates {
         if (CertificateClaims.of(certificate).isExternal()) {
             return new TlsException(
                     describe(certificate) + " does not list the host " + host,
-                    "see its hosts with: raftctl tls show HOST:PORT");
+                    Step.of("see its hosts with:").command("tls", "show", "HOST:PORT"));
         }
         return new TlsException(
                 describe(certificate) + " does not belong to "
                         + (id == null ? "a node" : "node " + id),
-                "give each node its own: raftctl tls node DIR " + (id == null ? "ID" : id)
-                        + "=HOST:PORT");
+                Step.of("give each node its own:")
+                        .command("tls", "node", "DIR", (id == null ? "ID" : id) + "=HOST:PORT"));
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.tls;
 
 import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,16 @@ public final class TlsException extends IOException {
     private final Advice advice;
 
     public TlsException(String problem, String remedy) {
-        super(Advice.join(problem, remedy));
-        advice = Advice.of(problem, remedy);
+        this(problem, Step.of(remedy));
+    }
+
+    public TlsException(String problem, Step remedy) {
+        this(Advice.of(problem, remedy));
+    }
+
+    private TlsException(Advice advice) {
+        super(advice.toString());
+        this.advice = advice;
     }
 
     public Advice advice() {

@@ -1,5 +1,6 @@
 package io.raftd.tls;
 
+import io.raftd.text.Step;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
@@ -179,8 +180,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
             throw new TlsException(
                     Certificates.describe(certificate) + " has expired",
                     CertificateAuthority.hasWritten(certificate)
-                            ? "raftctl tls renew DIR"
-                            : "have your CA renew it");
+                            ? Step.run("tls", "renew", "DIR")
+                            : Step.of("have your CA renew it"));
         }
         if (now.isBefore(Certificates.validFrom(certificate))) {
             throw new TlsException(

@@ -11,6 +11,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -32,9 +33,9 @@ class BroadcastTest {
         expectSend(A);
         Endpoint c = new Endpoint("c", 3);
         expectDial(c);
-        routes.failed(c, ErrorCode.UNREACHABLE, "connection refused", 2);
+        routes.failed(c, ErrorCode.UNREACHABLE, Advice.of("connection refused"), 2);
         answer(A);
-        routes.failed(B, ErrorCode.DENIED, "who are you", 3);
+        routes.failed(B, ErrorCode.DENIED, Advice.of("who are you"), 3);
         assertThat(broadcast.next(3)).isEqualTo(new RequestStep.End());
         assertThat(broadcast.replies())
                 .extracting(
@@ -106,7 +107,7 @@ class BroadcastTest {
         routes.opened(A, welcome("na", "a:1"), 1);
         expectSend(A);
         lose(A);
-        routes.failed(B, ErrorCode.UNREACHABLE, "connection refused", 1);
+        routes.failed(B, ErrorCode.UNREACHABLE, Advice.of("connection refused"), 1);
         assertThat(broadcast.next(1)).isEqualTo(new RequestStep.End());
         assertThat(broadcast.replies())
                 .extracting(r -> r.outcome().message())
@@ -158,8 +159,8 @@ class BroadcastTest {
     }
 
     private void lose(Endpoint from) {
-        routes.failed(from, ErrorCode.UNREACHABLE, "connection reset", 1);
-        broadcast.lost(from, true, "connection reset", 1);
+        routes.failed(from, ErrorCode.UNREACHABLE, Advice.of("connection reset"), 1);
+        broadcast.lost(from, true, Advice.of("connection reset"), 1);
     }
 
     private void answer(Endpoint from) {

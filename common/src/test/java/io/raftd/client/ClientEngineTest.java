@@ -12,6 +12,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.testing.ScriptedNode;
 import io.raftd.testing.ScriptedNode.Exchange;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
@@ -293,7 +294,7 @@ class ClientEngineTest {
         }
 
         @Override
-        public void lost(Endpoint from, boolean complete, String cause, long now) {
+        public void lost(Endpoint from, boolean complete, Advice cause, long now) {
             routing.lost(from, complete, cause, now);
         }
 

@@ -10,6 +10,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -77,8 +78,8 @@ class ClusterChoiceTest {
     void doesNotWaitForADeadEndpoint() {
         dials();
         open(A, OTHER, "a", "a");
-        routes.failed(B, ErrorCode.UNREACHABLE, "connection refused", now);
-        routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(B, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
+        routes.failed(C, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
         expectSend(A);
     }
 
@@ -148,7 +149,7 @@ class ClusterChoiceTest {
         send(A);
         answer(A, ErrorCode.OK, null);
         begin(RetryPolicy.WRITE);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
         open(B, REAL, "b", "a", "b", "c");
         open(C, REAL, "c", "a", "b", "c");
         assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);

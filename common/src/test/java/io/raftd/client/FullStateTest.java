@@ -8,6 +8,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Response;
 import io.raftd.testing.ScriptedNode;
+import io.raftd.text.Advice;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,11 +49,14 @@ class FullStateTest {
         RequestOutcome outcome = new RequestOutcome(RetryPolicy.WRITE);
         outcome.sent();
         outcome.sent();
-        assertThat(outcome.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.AGAIN);
+        assertThat(outcome.answered(ErrorCode.STATE_FULL, Advice.of("full")))
+                .isEqualTo(Verdict.AGAIN);
         assertThat(outcome.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-        assertThat(outcome.answered(ErrorCode.NOT_LEADER, "b leads")).isEqualTo(Verdict.AGAIN);
+        assertThat(outcome.answered(ErrorCode.NOT_LEADER, Advice.of("b leads")))
+                .isEqualTo(Verdict.AGAIN);
         outcome.sent();
-        assertThat(outcome.answered(ErrorCode.STATE_FULL, "full")).isEqualTo(Verdict.FINAL);
+        assertThat(outcome.answered(ErrorCode.STATE_FULL, Advice.of("full")))
+                .isEqualTo(Verdict.FINAL);
         assertThat(outcome.code()).isEqualTo(ErrorCode.STATE_FULL);
     }
 }

@@ -10,6 +10,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -76,8 +77,8 @@ class RetryingRequestTest {
     @Test
     void dialsALeaderThatWasNotAmongTheEndpoints() {
         dials();
-        routes.failed(B, ErrorCode.UNREACHABLE, "connection refused", now);
-        routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(B, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
+        routes.failed(C, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
         open(A, "a", "d");
         assertThat(dials()).containsExactly(new Endpoint("d", 4));
     }
@@ -191,8 +192,8 @@ class RetryingRequestTest {
     @Test
     void reportsTheCauseForEachUnreachableEndpoint() {
         dials();
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
-        routes.failed(B, ErrorCode.UNREACHABLE, "unknown host", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
+        routes.failed(B, ErrorCode.UNREACHABLE, Advice.of("unknown host"), now);
         now = TIMEOUT;
         expectEnd(ErrorCode.UNREACHABLE);
         assertThat(request.outcome().causes())
@@ -207,7 +208,7 @@ class RetryingRequestTest {
         dials();
         long last = 0;
         for (int i = 0; i < 6; i++) {
-            routes.failed(A, ErrorCode.UNREACHABLE, "connection refused", now);
+            routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
             RequestStep.Wait wait = (RequestStep.Wait) request.next(now);
             last = wait.until() - now;
             assertThat(last).isBetween(10 * MS, 250 * MS);
@@ -224,8 +225,8 @@ class RetryingRequestTest {
     void retryResolvesALostWrite() {
         openAll("a");
         send(A);
-        request.lost(A, true, "connection reset", now);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, Advice.of("connection reset"), now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection reset"), now);
         send(B);
         answer(B, ErrorCode.NOT_LEADER, "c");
         send(C);
@@ -237,8 +238,8 @@ class RetryingRequestTest {
     void failedCompareResolvesALostWrite() {
         openAll("a");
         send(A);
-        request.lost(A, true, "connection reset", now);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, Advice.of("connection reset"), now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection reset"), now);
         send(B);
         answer(B, ErrorCode.COMPARE_FAILED, null);
         expectEnd(ErrorCode.COMPARE_FAILED);
@@ -252,8 +253,8 @@ class RetryingRequestTest {
     void otherErrorsLeaveALostWriteUnknown(ErrorCode code) {
         openAll("a");
         send(A);
-        request.lost(A, true, "connection reset", now);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, Advice.of("connection reset"), now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection reset"), now);
         send(B);
         answer(B, code, null);
         now = TIMEOUT;
@@ -265,8 +266,8 @@ class RetryingRequestTest {
     void aWriteLostBeforeItWasSentIsNotUnknown() {
         openAll("a");
         send(A);
-        request.lost(A, false, "broken pipe", now);
-        routes.failed(A, ErrorCode.UNREACHABLE, "broken pipe", now);
+        request.lost(A, false, Advice.of("broken pipe"), now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("broken pipe"), now);
         send(B);
         answer(B, ErrorCode.NO_LEADER, null);
         now = TIMEOUT;
@@ -294,8 +295,8 @@ class RetryingRequestTest {
         begin(RetryPolicy.READ);
         openAll("a");
         send(A);
-        request.lost(A, true, "connection reset", now);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
+        request.lost(A, true, Advice.of("connection reset"), now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection reset"), now);
         send(B);
         answer(B, ErrorCode.NO_QUORUM, null);
         now = TIMEOUT;
@@ -352,7 +353,7 @@ class RetryingRequestTest {
         send(A);
         now = RetryingRequest.HEDGE_DELAY;
         assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
-        request.lost(A, true, "connection reset", now);
+        request.lost(A, true, Advice.of("connection reset"), now);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
     }
 
@@ -372,8 +373,8 @@ class RetryingRequestTest {
         begin(RetryPolicy.IDEMPOTENT);
         openAll("a");
         send(A);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
-        request.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection reset"), now);
+        request.lost(A, true, Advice.of("connection reset"), now);
         send(B);
         answer(B, ErrorCode.NOT_LEADER, "c");
         send(C);
@@ -389,8 +390,8 @@ class RetryingRequestTest {
         begin(RetryPolicy.IDEMPOTENT);
         openAll("a");
         send(A);
-        routes.failed(A, ErrorCode.UNREACHABLE, "connection reset", now);
-        request.lost(A, true, "connection reset", now);
+        routes.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection reset"), now);
+        request.lost(A, true, Advice.of("connection reset"), now);
         send(B);
         answer(B, code, null);
         expectEnd(ErrorCode.UNKNOWN_OUTCOME);
@@ -467,10 +468,10 @@ class RetryingRequestTest {
     @Test
     void failsImmediatelyWhenAllNodesDenyAccess() {
         dials();
-        routes.failed(A, ErrorCode.DENIED, "who are you", now);
-        routes.failed(B, ErrorCode.DENIED, "who are you", now);
+        routes.failed(A, ErrorCode.DENIED, Advice.of("who are you"), now);
+        routes.failed(B, ErrorCode.DENIED, Advice.of("who are you"), now);
         assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
-        routes.failed(C, ErrorCode.DENIED, "who are you", now);
+        routes.failed(C, ErrorCode.DENIED, Advice.of("who are you"), now);
         expectEnd(ErrorCode.DENIED);
         assertThat(request.outcome().message()).isEqualTo("who are you");
     }
@@ -478,7 +479,7 @@ class RetryingRequestTest {
     @Test
     void nextRequestReconnectsToNodesThatDeniedAccess() {
         for (Endpoint each : dials()) {
-            routes.failed(each, ErrorCode.DENIED, "who are you", now);
+            routes.failed(each, ErrorCode.DENIED, Advice.of("who are you"), now);
         }
         expectEnd(ErrorCode.DENIED);
         now = 1000 * MS;
@@ -504,7 +505,7 @@ class RetryingRequestTest {
         open(A, "a", "a");
         open(B, "b", "a");
         assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
-        routes.failed(C, ErrorCode.UNREACHABLE, "connection refused", now);
+        routes.failed(C, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
         dials();
         expectEnd(ErrorCode.NOT_FOUND);
         assertThat(request.outcome().message()).isEqualTo("no node 'x'; next: a or b");

@@ -262,11 +262,11 @@ public class ScriptedNode implements Closeable {
         }
 
         public void refuse(ErrorCode code, String message) throws IOException {
-            Refused refused = Refused.newBuilder()
-                    .setCode(code.number())
-                    .setMessage(message)
-                    .build();
-            raw(Frame.encode(FrameKind.REFUSED, 0, refused, Frame.EMPTY));
+            refuse(Refused.newBuilder().setCode(code.number()).setMessage(message));
+        }
+
+        public void refuse(Refused.Builder refused) throws IOException {
+            raw(Frame.encode(FrameKind.REFUSED, 0, refused.build(), Frame.EMPTY));
             socket.close();
         }
 

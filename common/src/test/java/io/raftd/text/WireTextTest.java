@@ -38,15 +38,16 @@ class WireTextTest {
     @Test
     void separatesTheCauseFromItsEffect() {
         String message = "the disk is full; nothing changed; next: free some space";
-        assertThat(WireText.saysUnchanged(message)).isTrue();
-        assertThat(WireText.cause(message)).isEqualTo("the disk is full");
-        assertThat(WireText.saysUnchanged("a; next: b; nothing changed")).isFalse();
+        assertThat(WireText.advice(message))
+                .isEqualTo(Advice.of("the disk is full", "free some space").withoutEffect())
+                .hasToString(message);
+        assertThat(WireText.advice("a; next: b; nothing changed").unchanged()).isFalse();
     }
 
     @Test
     void splitsALinkProblemAtItsFirstColon() {
         assertThat(WireText.linkProblem("n2: refused: by a firewall"))
-                .isEqualTo(new WireText.LinkProblem("n2", "refused: by a firewall"));
+                .isEqualTo(new LinkProblem("n2", LinkFailure.OTHER, "refused: by a firewall"));
     }
 
     @Test

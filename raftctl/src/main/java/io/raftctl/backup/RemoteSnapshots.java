@@ -14,7 +14,6 @@ import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
-import io.raftd.text.WireText;
 
 import java.time.Duration;
 import java.util.List;
@@ -243,10 +242,9 @@ public final class RemoteSnapshots {
     private Failure failure(Outcome outcome) {
         Failure failure = Failure.of(outcome);
         String message = String.valueOf(failure.getMessage());
-        boolean named = WireText.startsWithNode(message, node);
         return new Failure(
                         failure.code(),
-                        named ? message : node + ": " + message,
+                        Phrases.about(node, message),
                         failure.endpoints().stream()
                                 .filter(each -> !each.cause().isEmpty())
                                 .toList())

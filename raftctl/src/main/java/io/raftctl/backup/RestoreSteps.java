@@ -13,7 +13,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
-import io.raftd.text.WireText;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,7 +177,7 @@ public final class RestoreSteps {
             // The cluster has discarded the unfinished restore. Report FAILED, because a user
             // would take NOT_FOUND to mean that the snapshot file is missing.
             case NOT_FOUND ->
-                throw new Failure(ErrorCode.FAILED, WireText.problem(outcome.message()))
+                throw new Failure(ErrorCode.FAILED, outcome.advice().summary())
                         .withNext("run this command again");
             default -> throw Failure.of(outcome);
         }

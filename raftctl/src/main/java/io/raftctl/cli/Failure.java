@@ -11,11 +11,10 @@ import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
-import io.raftd.text.LinkFailure;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+import io.raftd.text.SystemErrors;
 import io.raftd.text.TerminalText;
-import io.raftd.text.WireText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -136,8 +135,7 @@ public final class Failure extends CodedException {
     /** Returns whether every endpoint refused the connection, so that the network works. */
     public boolean isRefusedByAll() {
         return !endpoints.isEmpty()
-                && endpoints.stream()
-                        .allMatch(at -> WireText.linkFailure(at.cause) == LinkFailure.REFUSED);
+                && endpoints.stream().allMatch(at -> SystemErrors.isRefused(at.cause));
     }
 
     /** Rewords the advice for unreachable nodes. {@code addresses} says which ones to check. */
@@ -174,11 +172,11 @@ public final class Failure extends CodedException {
 
     /** Converts the outcome of a failed request, and adds general advice for its error code. */
     public static Failure of(Outcome outcome) {
-        Advice reported = WireText.advice(outcome.message());
+        Advice reported = outcome.advice();
         Failure failure = new Failure(
                 outcome.code(),
-                WireText.cause(outcome.message()),
-                WireText.saysUnchanged(outcome.message()) ? Effect.NONE : null,
+                reported.problem(),
+                reported.unchanged() ? Effect.NONE : null,
                 outcome.causes().stream()
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),

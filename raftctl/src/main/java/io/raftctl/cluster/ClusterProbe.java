@@ -23,7 +23,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Advice;
-import io.raftd.text.WireText;
 
 import java.io.Closeable;
 import java.time.Duration;
@@ -139,8 +138,7 @@ public final class ClusterProbe implements Closeable {
     /** Returns the failure for a view in which no node answered. */
     public Failure noAnswer(ClusterView view, ErrorCode code) {
         List<Failure.Endpoint> endpoints = view.nodes().stream()
-                .map(n -> new Failure.Endpoint(
-                        n.address(), WireText.cause(String.valueOf(n.error()))))
+                .map(n -> new Failure.Endpoint(n.address(), n.advice().problem()))
                 .toList();
         if (view.nodes().stream().anyMatch(NodeView::isBusy)) {
             return new Failure(code, "raftd runs, but is too busy to answer", endpoints)
@@ -148,7 +146,7 @@ public final class ClusterProbe implements Closeable {
         }
         for (NodeView node : view.nodes()) {
             // A node that refuses its clients knows best what to do.
-            Advice refusal = WireText.advice(String.valueOf(node.error()));
+            Advice refusal = node.advice();
             if (!refusal.steps().isEmpty()) {
                 return new Failure(code, "no node accepts the connection", endpoints)
                         .withNext(refusal.steps());
@@ -249,7 +247,7 @@ public final class ClusterProbe implements Closeable {
 
     private static Sighting sighting(String address, Outcome outcome, long ourTimeMs) {
         if (!outcome.ok()) {
-            return Sighting.failed(address, outcome.message());
+            return Sighting.of(address, outcome.advice());
         }
         Status status = outcome.response().getStatus();
         return Sighting.answered(address, status, status.getWallTimeMs() - ourTimeMs);

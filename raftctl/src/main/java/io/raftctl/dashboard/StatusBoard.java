@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import io.raftd.client.view.Sighting;
+import io.raftd.text.Advice;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +111,7 @@ final class StatusBoard {
                 sightings.stream()
                         .map(node -> node.status() == null
                                 ? node
-                                : Sighting.failed(node.address(), "no answer yet"))
+                                : Sighting.of(node.address(), Advice.of("no answer yet")))
                         .toList(),
                 Map.of());
     }

@@ -3,10 +3,9 @@ package io.raftctl.diagnosis;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
-import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
+import io.raftd.text.SystemErrors;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,8 +138,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 && view.has(Reason.Code.NO_QUORUM)
                 && view.voters()
                                 .surplus(node -> nodes().contains(node.name())
-                                        && WireText.linkFailure(node.error())
-                                                != LinkFailure.REFUSED)
+                                        && !SystemErrors.isRefused(node.error()))
                         >= 0;
     }
 

@@ -6,11 +6,10 @@ import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
-import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
-import io.raftd.text.WireText;
+import io.raftd.text.SystemErrors;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -153,9 +152,7 @@ public record Findings(
         }
         String message = "no node answers from here. The cluster may still serve others.";
         if (!view.nodes().isEmpty()
-                && view.nodes().stream()
-                        .allMatch(node ->
-                                WireText.linkFailure(node.error()) == LinkFailure.REFUSED)) {
+                && view.nodes().stream().allMatch(node -> SystemErrors.isRefused(node.error()))) {
             message = "no node answers. raftd is not running at these addresses.";
             steps.add(Step.of("start the nodes, or check the addresses (raftctl -e)"));
         } else if (view.nodes().stream().anyMatch(NodeView::isBusy)) {

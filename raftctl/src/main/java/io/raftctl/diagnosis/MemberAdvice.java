@@ -7,10 +7,9 @@ import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
-import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
+import io.raftd.text.SystemErrors;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -230,7 +229,7 @@ public record MemberAdvice(ClusterView view) {
         if (node.isBusy()) {
             return List.of(WHEN_BUSY);
         }
-        List<Step> ofRefusal = WireText.advice(String.valueOf(node.error())).steps();
+        List<Step> ofRefusal = node.advice().steps();
         if (!ofRefusal.isEmpty()) {
             return ofRefusal;
         }
@@ -436,7 +435,7 @@ public record MemberAdvice(ClusterView view) {
     /** Returns the steps for a view in which no node has given its status, but some are busy. */
     public List<Step> whenOnlyBusyNodesAnswer() {
         List<String> refusing = view.nodes().stream()
-                .filter(node -> WireText.linkFailure(node.error()) == LinkFailure.REFUSED)
+                .filter(node -> SystemErrors.isRefused(node.error()))
                 .map(NodeView::address)
                 .toList();
         return refusing.isEmpty()

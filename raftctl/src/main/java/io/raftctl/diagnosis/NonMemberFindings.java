@@ -6,11 +6,11 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
-import io.raftd.text.WireText;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -162,7 +162,9 @@ public final class NonMemberFindings {
                         name,
                         name + " is not a member yet",
                         Step.run("member", "add", name, address));
-        return hint.isEmpty() || WireText.suggests(hint, finding.next())
+        boolean saysTheSame = WireAdvice.hint(nonMember.status()).steps().stream()
+                .anyMatch(step -> step.arguments().equals(finding.next().arguments()));
+        return hint.isEmpty() || saysTheSame
                 ? finding
                 : finding.explained(name + " reports: " + hint);
     }

@@ -11,7 +11,6 @@ import io.raftd.text.Deed;
 import io.raftd.text.LinkFailure;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +60,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     static boolean isOfNetwork(BrokenLink link) {
-        return !link.misdirected() && WireText.linkFailure(link.cause()) != LinkFailure.REJECTED;
+        return !link.misdirected() && link.kind() != LinkFailure.REJECTED;
     }
 
     private static boolean fails(NodeView from, NodeView to, List<BrokenLink> links) {
@@ -113,8 +112,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
             steps.add(Step.note("No side has a quorum, so nothing commits."));
         }
         List<String> all = LinkFindings.names(sides.stream().flatMap(List::stream));
-        if (across.stream()
-                .anyMatch(link -> WireText.linkFailure(link.cause()) == LinkFailure.INJECTED)) {
+        if (across.stream().anyMatch(link -> link.kind() == LinkFailure.INJECTED)) {
             steps.add(Step.deed(Deed.MEND_LINK, "end the injected faults that divide them", all));
             steps.add(HEAL);
         } else {

@@ -4,7 +4,7 @@ import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.LinkFindings;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.BrokenLink;
-import io.raftd.text.WireText;
+import io.raftd.protocol.WireAdvice;
 
 import java.util.List;
 
@@ -30,9 +30,8 @@ final class ConnectionCheck implements DoctorCheck {
     /** Returns the ids of the members that have no connection to the node. */
     static List<String> unconnectedTo(ClusterFacts facts, String node) {
         return facts.members().stream()
-                .filter(member -> member.status().getProblemsList().stream()
-                        .anyMatch(
-                                problem -> WireText.linkProblem(problem).peer().equals(node)))
+                .filter(member -> WireAdvice.linkProblems(member.status()).stream()
+                        .anyMatch(problem -> problem.peer().equals(node)))
                 .map(Answer::name)
                 .toList();
     }

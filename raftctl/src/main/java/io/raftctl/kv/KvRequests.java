@@ -21,6 +21,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.util.List;
 
@@ -141,7 +142,12 @@ record KvRequests(Globals globals, ClusterClient client) {
             return true;
         }
         Outcome unexplained = new Outcome(
-                ErrorCode.REFUSED, "", Response.getDefaultInstance(), ByteString.EMPTY, List.of());
+                ErrorCode.REFUSED,
+                "",
+                Response.getDefaultInstance(),
+                ByteString.EMPTY,
+                List.of(),
+                Advice.NONE);
         Outcome explained = UpgradeAdvice.explain(client, unexplained);
         if (!explained.equals(unexplained)) {
             throw Failure.of(explained);

@@ -14,7 +14,6 @@ import io.raftd.keys.LockKeys;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.TxnResult;
-import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +44,7 @@ public record LockSurvey(
                 .setLimit(MAX_KEYS);
         Outcome outcome = client.call(request.build(), ByteString.EMPTY, timeout);
         if (!outcome.ok() || outcome.response().getTxn().getResultsCount() == 0) {
-            return failed(outcome.ok() ? "the node is busy" : WireText.problem(outcome.message()));
+            return failed(outcome.ok() ? "the node is busy" : outcome.advice().summary());
         }
         TxnResult.OpResult page = outcome.response().getTxn().getResults(0);
         List<LockQueue> locks = new ArrayList<>(LockQueue.of(page.getItemsList().stream()

@@ -17,7 +17,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
 
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +72,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     private static Failure refusal(ClusterView view, NodeView node, String cause) {
         for (NodeView member : view.members()) {
             if (member.contact().obstacle() == Obstacle.DENIAL) {
-                Advice denial = WireText.advice(String.valueOf(member.error()));
+                Advice denial = member.advice();
                 return new Failure(
                                 ErrorCode.DENIED,
                                 "cannot ask " + member.name() + ": " + denial.problem())

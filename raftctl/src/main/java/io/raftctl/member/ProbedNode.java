@@ -12,6 +12,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.Joiner;
@@ -23,7 +24,6 @@ import io.raftd.text.CopyAdvice;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -227,7 +227,7 @@ record ProbedNode(Endpoint address, Status status) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " is forming a cluster of its own")
-                    .withDetails(List.of(WireText.problem(status.getHint())))
+                    .withDetails(List.of(WireAdvice.hint(status).summary()))
                     .withNext(advice);
         }
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {

@@ -3,12 +3,15 @@ package io.raftctl.cli;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.testing.ScriptedNode;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -42,6 +45,7 @@ public final class FakeNode extends ScriptedNode {
 
     private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
     private volatile @Nullable String denial;
+    private volatile @Nullable Advice denialParts;
     private volatile ErrorCode refusal = ErrorCode.DENIED;
     private final AtomicInteger ignored = new AtomicInteger();
 
@@ -60,7 +64,13 @@ public final class FakeNode extends ScriptedNode {
 
     /** Makes the node deny new connections with this message. */
     public void deny(String message) {
+        deny(message, null);
+    }
+
+    /** Also sends the parts of the message, as a node after 1.3.0 does. */
+    void deny(String message, @Nullable Advice parts) {
         denial = message;
+        denialParts = parts;
     }
 
     /** Makes the node refuse new connections, as it does at its limit. */
@@ -128,7 +138,12 @@ public final class FakeNode extends ScriptedNode {
             return;
         }
         if (denial != null) {
-            exchange.refuse(refusal, denial);
+            Refused.Builder refused =
+                    Refused.newBuilder().setCode(refusal.number()).setMessage(denial);
+            exchange.refuse(
+                    denialParts == null
+                            ? refused
+                            : refused.setAdvice(WireAdvice.encode(denialParts)));
         } else {
             exchange.welcome((Welcome) filter.apply(cluster.welcome(this)));
         }

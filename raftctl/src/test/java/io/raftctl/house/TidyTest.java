@@ -128,6 +128,33 @@ class TidyTest {
                 .isEmpty();
     }
 
+    /** A step inside a string would reach raftctl as a part of the problem. */
+    @Test
+    void onlyAdviceJoinsAProblemAndItsSteps() {
+        assertThat(SOURCES.main())
+                .filteredOn(source -> source.lines().stream()
+                        .anyMatch(line -> line.contains("; next: ") || line.contains("\" next: ")))
+                .extracting(source -> source.path().getFileName().toString())
+                .containsExactly("Advice.java");
+    }
+
+    /** The four records do so only in the constructors that 1.3.0 has released. */
+    @Test
+    void onlyMessagesOfOlderReleasesAreTakenApart() {
+        assertThat(SOURCES.main())
+                .filteredOn(source -> source.lines().stream()
+                        .anyMatch(line -> line.matches(".*WireText(\\.|::)(?!quoted)\\w.*")))
+                .extracting(source -> source.path().getFileName().toString().replace(".java", ""))
+                .containsExactlyInAnyOrder(
+                        "WireAdvice",
+                        "RecordingCodec",
+                        "EventText",
+                        "Outcome",
+                        "Sighting",
+                        "NodeView",
+                        "BrokenLink");
+    }
+
     @Test
     void unitTestsThatStartProgramsAreLeftOutOfTheQuickRun() {
         assertThat(SOURCES.all().filter(source -> source.path().toString().endsWith("Test.java")))

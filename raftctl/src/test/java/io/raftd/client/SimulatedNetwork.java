@@ -7,6 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Refused;
@@ -15,6 +16,7 @@ import io.raftd.protocol.wire.Welcome;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.SimServer;
 import io.raftd.sim.Simulator;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
@@ -157,18 +159,21 @@ public final class SimulatedNetwork implements Network {
          * The operator reaches every running node, so a relay is only ever asked for a dead one.
          */
         private Runnable greet(Hello hello) {
-            String refusal = server().refusal();
+            Advice refusal = server().refusal();
             if (refusal != null) {
                 return () -> refuse(ErrorCode.MISMATCH, refusal);
             }
             return hello.getPurpose() == Hello.Purpose.RELAY
-                    ? () -> refuse(ErrorCode.UNREACHABLE, "Connection refused")
+                    ? () -> refuse(ErrorCode.UNREACHABLE, Advice.of("Connection refused"))
                     : this::welcome;
         }
 
-        private void refuse(ErrorCode code, String why) {
-            Refused refused =
-                    Refused.newBuilder().setCode(code.number()).setMessage(why).build();
+        private void refuse(ErrorCode code, Advice why) {
+            Refused refused = Refused.newBuilder()
+                    .setCode(code.number())
+                    .setMessage(why.toString())
+                    .setAdvice(WireAdvice.encode(why))
+                    .build();
             send(Frame.encode(FrameKind.REFUSED, 0, refused, Frame.EMPTY));
         }
 

@@ -15,6 +15,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.admin.Gauges;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.log.LogUsage;
+import io.raftd.text.LinkProblem;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerNetwork;
 import java.util.ArrayList;
@@ -219,7 +220,7 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     }
 
     @Override
-    public Map<Member, String> problems() {
+    public Map<Member, LinkProblem> problems() {
         return links.problems();
     }
 

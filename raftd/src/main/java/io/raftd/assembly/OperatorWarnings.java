@@ -5,6 +5,7 @@ import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.server.admin.StatusReport;
 import io.raftd.server.events.DiskWarnings;
+import io.raftd.text.Advice;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,7 +17,7 @@ final class OperatorWarnings {
 
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings disk;
-    private @Nullable String lastHint;
+    private @Nullable Advice lastHint;
     private boolean wasSlow;
 
     OperatorWarnings(SlowDiskDetector slowDisk, DiskWarnings disk) {
@@ -26,9 +27,9 @@ final class OperatorWarnings {
 
     void observe(Node node, long nowNs) {
         NodeStatus status = node.status();
-        String hint = StatusReport.hint(status);
+        Advice hint = StatusReport.hint(status);
         if (hint != null && !hint.equals(lastHint)) {
-            log.atWarn().addKeyValue("state", status.state()).log(hint);
+            log.atWarn().addKeyValue("state", status.state()).log(hint.toString());
         }
         lastHint = hint;
         String slow = slowDisk.hint(nowNs);

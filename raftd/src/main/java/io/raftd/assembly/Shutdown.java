@@ -5,7 +5,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
-import io.raftd.text.WireText;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +103,7 @@ public final class Shutdown {
 
         @Override
         public void refused(Refusal refusal) {
-            log.info("could not hand leadership over: {}", WireText.problem(refusal.message()));
+            log.info("could not hand leadership over: {}", refusal.advice().summary());
             drain();
         }
     }

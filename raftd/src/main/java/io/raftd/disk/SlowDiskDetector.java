@@ -1,6 +1,7 @@
 package io.raftd.disk;
 
 import io.raftd.metrics.Histogram;
+import io.raftd.text.Advice;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,10 @@ public record SlowDiskDetector(Histogram fsyncs, Duration electionTimeout) {
             return null;
         }
         long seconds = median.multipliedBy(FACTOR).toSeconds() + 1;
-        return "the disk is too slow for --election-timeout " + electionTimeout.toMillis()
-                + "ms: an fsync takes " + median.toMillis()
-                + " ms, so leaders time out before writes finish;" + " next: use a faster disk,"
-                + " or start all nodes with --election-timeout " + seconds + "s";
+        return Advice.join(
+                "the disk is too slow for --election-timeout " + electionTimeout.toMillis()
+                        + "ms: an fsync takes " + median.toMillis()
+                        + " ms, so leaders time out before writes finish",
+                "use a faster disk, or start all nodes with --election-timeout " + seconds + "s");
     }
 }

@@ -9,6 +9,7 @@ import io.raftd.read.Readers;
 import io.raftd.security.Denial;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.ResultEncoder;
+import io.raftd.text.Advice;
 import io.raftd.text.TerminalText;
 
 import java.util.Locale;
@@ -52,8 +53,9 @@ final class EtcdErrors {
 
     static final RpcStatus OUTCOME_LOST = new RpcStatus(
             RpcCode.UNKNOWN,
-            "raftd: the transaction ran, but the leader had no memory for its results;"
-                    + " next: read the keys to see what it did");
+            Advice.join(
+                    "raftd: the transaction ran, but the leader had no memory for its results",
+                    "read the keys to see what it did"));
 
     private EtcdErrors() {}
 
@@ -61,8 +63,10 @@ final class EtcdErrors {
     static RpcStatus resultLost(RpcStatus cause) {
         return new RpcStatus(
                 RpcCode.UNKNOWN,
-                "raftd: the write took effect, but its result is lost (" + cause.message()
-                        + "); next: read the keys in a separate request");
+                Advice.join(
+                        "raftd: the write took effect, but its result is lost (" + cause.message()
+                                + ")",
+                        "read the keys in a separate request"));
     }
 
     static RpcStatus of(Readers.Loss loss) {
@@ -156,8 +160,9 @@ final class EtcdErrors {
         };
         return new RpcStatus(
                 RpcCode.UNIMPLEMENTED,
-                "raftd does not support this " + TerminalText.escape(method)
-                        + " request; next: raftctl " + command);
+                Advice.join(
+                        "raftd does not support this " + TerminalText.escape(method) + " request",
+                        "raftctl " + command));
     }
 
     private static RpcStatus invalid(String text) {

@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.server.LocalRequests;
+import io.raftd.text.Advice;
 
 /**
  * Serves one Snapshot call of etcd's API. It takes a snapshot on this node and streams the file to
@@ -93,7 +94,9 @@ final class SnapshotStream implements RpcListener {
         } else {
             call.fail(new RpcStatus(
                     RpcCode.DATA_LOSS,
-                    "raftd: this node's snapshot is damaged; next: save one from another node"));
+                    Advice.join(
+                            "raftd: this node's snapshot is damaged",
+                            "save one from another node")));
         }
     }
 

@@ -60,10 +60,12 @@ public final class DataPathProblem {
         Account owner = Account.owning(file);
         String problem = "other users can read " + file + ", and raftd cannot change that: ";
         return owner.equals(user)
-                ? problem + "its file system does not support file permissions; next: mount the"
-                        + " file system so that only " + user + " can read it"
-                : problem + "it belongs to " + owner + ", raftd runs as " + user
-                        + "; next: chown -R " + user.name() + " " + data;
+                ? Advice.join(
+                        problem + "its file system does not support file permissions",
+                        "mount the file system so that only " + user + " can read it")
+                : Advice.join(
+                        problem + "it belongs to " + owner + ", raftd runs as " + user,
+                        "chown -R " + user.name() + " " + data);
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -50,10 +51,12 @@ public final class MetricsServer implements AutoCloseable {
         String query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
         try (exchange) {
             if (!MonitoringPages.paths().contains(path)) {
-                send(exchange, Page.line(404, "not found; next: /metrics, /livez or /readyz"));
+                send(
+                        exchange,
+                        Page.line(404, Advice.join("not found", "/metrics, /livez or /readyz")));
             } else if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                send(exchange, Page.line(405, "method not allowed; next: GET " + path));
+                send(exchange, Page.line(405, Advice.join("method not allowed", "GET " + path)));
             } else {
                 send(exchange, pages.build(path, List.of(query.split("&"))));
             }

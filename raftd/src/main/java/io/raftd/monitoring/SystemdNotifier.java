@@ -131,8 +131,9 @@ public final class SystemdNotifier implements NodeMonitor {
         } catch (IOException e) {
             if (!failing) {
                 log.warn(
-                        "cannot notify systemd at {}: {}; next: unset NOTIFY_SOCKET"
-                                + " if systemd did not start this node",
+                        Advice.join(
+                                "cannot notify systemd at {}: {}",
+                                "unset NOTIFY_SOCKET if systemd did not start this node"),
                         socket,
                         e instanceof FileNotFoundException ? "no such socket" : e.getMessage());
             }

@@ -9,7 +9,6 @@ import io.raftd.quorum.Capacity;
 import io.raftd.quorum.Fitness;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.text.WireText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,7 @@ record AutopilotRequests(
     public @Nullable Objection check(MembershipChange change) {
         return MembershipPlanner.plan(health.view(), change, false)
                         instanceof MembershipPlan.Refused refused
-                ? new Objection(WireText.problem(refused.refusal().message()), refused.forHealth())
+                ? new Objection(refused.refusal().advice().summary(), refused.forHealth())
                 : null;
     }
 

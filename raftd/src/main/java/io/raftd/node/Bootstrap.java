@@ -14,7 +14,9 @@ import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +58,7 @@ final class Bootstrap {
     private final Transport transport;
     private final List<String> list;
     private final Map<String, Greeting> heard = new TreeMap<>();
-    private String hint;
+    private Advice hint;
     private boolean sawExistingCluster;
     private @Nullable Target target;
     private final long quietTime;
@@ -85,8 +87,9 @@ final class Bootstrap {
         this.quietFrom = now + quietTime;
         this.list = options.bootstrap().stream().map(Listed::toString).toList();
         this.hint = list.isEmpty()
-                ? self.node() + " is not a member yet; next: raftctl member add " + self.node()
-                        + " " + options.address()
+                ? Advice.of(
+                        self.node() + " is not a member yet",
+                        Step.run("member", "add", self.node(), options.address()))
                 : waitingHint();
     }
 
@@ -121,10 +124,11 @@ final class Bootstrap {
             } else if (sawExistingCluster) {
                 return;
             } else if (!g.bootstrap().equals(list)) {
-                hint = g.from().node() + " at " + g.address()
-                        + " was started with another --bootstrap list: "
-                        + String.join(",", g.bootstrap())
-                        + "; next: start all nodes with the same list";
+                hint = Advice.of(
+                        g.from().node() + " at " + g.address()
+                                + " was started with another --bootstrap list: "
+                                + String.join(",", g.bootstrap()),
+                        "start all nodes with the same list");
             } else if (list.contains(new Listed(g.from().node(), g.address()).toString())) {
                 if (heard.put(g.from().node(), g) == null) {
                     hint = waitingHint();
@@ -140,11 +144,13 @@ final class Bootstrap {
             return;
         }
         sawExistingCluster = true;
-        String place = self.node() + " " + options.address();
-        hint = ("%s is in cluster %s, which does not know this data directory;"
-                        + " next: raftctl member add %s;"
-                        + " if %s lost its disk: raftctl member replace %s %s")
-                .formatted(m.from().node(), cluster, place, self.node(), self.node(), place);
+        String node = self.node();
+        hint = Advice.of(
+                        m.from().node() + " is in cluster " + cluster
+                                + ", which does not know this data directory",
+                        Step.run("member", "add", node, options.address()))
+                .then(Step.note("if " + node + " lost its disk:")
+                        .command("member", "replace", node, node, options.address()));
     }
 
     static boolean lists(Entry genesis, ReplicaId replica) {
@@ -237,24 +243,31 @@ final class Bootstrap {
     }
 
     /** Returns a message for the operator that says what the node is waiting for. */
-    String hint() {
+    Advice hint() {
         if (caller != null
                 && !sawExistingCluster
                 && heard.size() + 1 == list.size()
                 && areAllMissed(greetAt)) {
-            return "the cluster at " + caller + " misses a member at each address in --bootstrap;"
-                    + " next: restart these nodes with --join " + caller
-                    + ", or remove those members there";
+            return Advice.of(
+                    "the cluster at " + caller + " misses a member at each address in --bootstrap",
+                    "restart these nodes with --join " + caller
+                            + ", or remove those members there");
         }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()
                 ? hint
-                : self.node() + " is not a member yet, and no member answers at "
-                        + Phrases.or(silent) + "; next: start one there, or restart " + self.node()
-                        + " with a member's address in --join";
+                : Advice.of(
+                        self.node() + " is not a member yet, and no member answers at "
+                                + Phrases.or(silent),
+                        "start one there, or restart " + self.node()
+                                + " with a member's address in --join");
     }
 
-    private String waitingHint() {
+    private Advice waitingHint() {
+        return Advice.of(awaited());
+    }
+
+    private String awaited() {
         List<String> missing = options.bootstrap().stream()
                 .filter(l -> !l.node().equals(self.node()) && !heard.containsKey(l.node()))
                 .map(Listed::toString)

@@ -8,6 +8,8 @@ import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -130,14 +132,17 @@ final class FeatureLevelRaiser {
     private Refusal heldBack(Member m, int level) {
         String node = m.replica().node();
         PeerCapabilities reported = capabilities.known().get(m.replica());
-        String why = reported == null
-                ? node + " has not reported its level since " + raft.self().node()
-                        + " started; next: start " + node
-                : node + " supports only " + reported.featureLevel()
-                        + "; next: install the newer release of raftd there";
+        Advice why = reported == null
+                ? Advice.of(
+                        node + " has not reported its level since "
+                                + raft.self().node() + " started",
+                        "start " + node)
+                : Advice.of(
+                        node + " supports only " + reported.featureLevel(),
+                        "install the newer release of raftd there");
         return new Refusal(
                 Reason.UNSAFE,
-                "this needs feature level " + level + ", but " + why
-                        + "; or remove it: raftctl member remove " + node);
+                why.about("this needs feature level " + level + ", but " + why.problem())
+                        .then(Step.note("or remove it:").command("member", "remove", node)));
     }
 }

@@ -9,6 +9,7 @@ import io.raftd.raft.Raft;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.text.Step;
 
 import java.util.function.Supplier;
 
@@ -44,7 +45,8 @@ final class InstallRequests {
             refuse(
                     request,
                     Reason.FAILED,
-                    "the leader has no snapshot; next: raftctl snapshot take");
+                    "the leader has no snapshot",
+                    Step.run("snapshot", "take"));
         } else if (peer.equals(raft.self())) {
             request.reply().done(new SnapshotSendResult(true, newest));
         } else {
@@ -68,16 +70,16 @@ final class InstallRequests {
             refuse(
                     request,
                     Reason.UNSAFE,
-                    peer.node() + " leads, so the snapshot would be its own;"
-                            + " next: raftctl leader transfer");
+                    peer.node() + " leads, so the snapshot would be its own",
+                    Step.run("leader", "transfer"));
         } else if (!raft.diskSpace().blocking().isEmpty()) {
-            refuse(request, Reason.NO_SPACE, "the log has no space; next: raftctl doctor");
+            refuse(request, Reason.NO_SPACE, "the log has no space", Step.run("doctor"));
         } else if (capabilities.isOlder(peer, FORCE_LEVEL)) {
             refuse(
                     request,
                     Reason.FAILED,
-                    peer.node() + " runs a release that cannot be forced to install a snapshot;"
-                            + " next: upgrade " + peer.node());
+                    peer.node() + " runs a release that cannot be forced to install a snapshot",
+                    Step.of("upgrade " + peer.node()));
         } else {
             demand(request, peer);
         }
@@ -86,7 +88,7 @@ final class InstallRequests {
     private void demand(Input.ForceSnapshot request, ReplicaId peer) {
         String problem = snapshots.recentFailure();
         if (problem != null) {
-            refuse(request, Reason.FAILED, "the leader " + problem + "; next: raftctl doctor");
+            refuse(request, Reason.FAILED, "the leader " + problem, Step.run("doctor"));
             return;
         }
         ForcedInstall forced = raft.forceSnapshot(peer, request.barrier());
@@ -98,10 +100,10 @@ final class InstallRequests {
     }
 
     private static void refuseSilent(Input.Request request, ReplicaId peer) {
-        refuse(request, Reason.FAILED, peer.node() + " does not answer; next: raftctl doctor");
+        refuse(request, Reason.FAILED, peer.node() + " does not answer", Step.run("doctor"));
     }
 
-    private static void refuse(Input.Request request, Reason reason, String message) {
-        request.reply().refused(new Refusal(reason, message));
+    private static void refuse(Input.Request request, Reason reason, String problem, Step next) {
+        request.reply().refused(new Refusal(reason, problem, next));
     }
 }

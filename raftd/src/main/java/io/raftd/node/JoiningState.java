@@ -15,6 +15,8 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -173,14 +175,14 @@ final class JoiningState {
     }
 
     /** Returns a message for the operator that says what the node is waiting for. */
-    String hint() {
-        String status = discovery == null ? null : discovery.status();
+    Advice hint() {
+        Advice status = discovery == null ? null : discovery.status();
         if (damage == null) {
             return status == null ? bootstrap.hint() : status;
         }
-        return damage.defect() + "; "
-                + (status == null
-                        ? "the autopilot waits for a leader to answer; next: raftctl doctor"
-                        : status);
+        Advice next = status == null
+                ? Advice.of("the autopilot waits for a leader to answer", Step.run("doctor"))
+                : status;
+        return next.about(damage.defect() + "; " + next.problem());
     }
 }

@@ -11,6 +11,7 @@ import io.raftd.quorum.Margin;
 import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -95,7 +96,7 @@ final class MembershipChanges {
                 request.reply()
                         .refused(
                                 r.forHealth() && (health.isUncertain() || health.isConnecting())
-                                        ? new Refusal(Reason.BUSY, r.refusal().message())
+                                        ? new Refusal(Reason.BUSY, r.refusal().advice())
                                         : r.refusal());
             } else if (plan instanceof Next next) {
                 execute(request, next);
@@ -106,8 +107,8 @@ final class MembershipChanges {
     static Refusal changedSince(long ifConfig, long index) {
         return new Refusal(
                 Reason.UNSAFE,
-                "the current configuration has index " + index + ", not " + ifConfig
-                        + "; next: raftctl member list");
+                "the current configuration has index " + index + ", not " + ifConfig,
+                Step.run("member", "list"));
     }
 
     private void execute(Input.ChangeMembers request, Next plan) {
@@ -140,7 +141,8 @@ final class MembershipChanges {
             case NO_OWN_COMMIT ->
                 new Refusal(Reason.BUSY, "the leader has not committed an entry of its term yet");
             case IN_PROGRESS ->
-                new Refusal(Reason.BUSY, "another member change is in progress; next: try again");
+                new Refusal(
+                        Reason.BUSY, "another member change is in progress", Step.of("try again"));
             case LEARNER_LACKS_CONFIGURATION ->
                 new Refusal(Reason.BUSY, "the learner does not know yet that it is a member");
             case STARTED ->

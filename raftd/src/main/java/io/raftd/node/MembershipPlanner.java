@@ -27,6 +27,8 @@ import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +58,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     /** The maximum number of members that a configuration can hold. */
     static final int MAX_MEMBERS = 255;
 
-    private static final String ASK_DOCTOR = "; next: raftctl doctor";
+    private static final Step ASK_DOCTOR = Step.run("doctor");
+    private static final Step LIST_MEMBERS = Step.run("member", "list");
+    private static final Step ADD_MEMBER = Step.run("member", "add", "ID", "HOST:PORT");
 
     private final LeaderView view;
     private final boolean force;
@@ -99,8 +103,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                     change.takesAddress());
         }
         if (refusal == null && current.voters().size() + current.learners().size() >= MAX_MEMBERS) {
-            refusal = unsafe("the cluster has the maximum of " + MAX_MEMBERS
-                    + " members; next: raftctl member remove ID");
+            refusal = unsafe(
+                    "the cluster has the maximum of " + MAX_MEMBERS + " members",
+                    Step.run("member", "remove", "ID"));
         }
         return refusal != null
                 ? new Refused(refusal)
@@ -142,14 +147,15 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     private MembershipPlan present(Member m, String address) {
         if (!m.address().equals(address)) {
-            return refused(show(m) + " is a member at " + m.address() + ", not at " + address
-                    + "; next: if it has moved there: raftctl member update " + show(m) + " "
-                    + address);
+            return refused(
+                    show(m) + " is a member at " + m.address() + ", not at " + address,
+                    Step.note("if it has moved there:")
+                            .command("member", "update", show(m), address));
         }
         return current.voters().contains(m)
-                ? refused(show(m)
-                        + " is a voter already; next: if it is not to vote: raftctl member demote "
-                        + show(m))
+                ? refused(
+                        show(m) + " is a voter already",
+                        Step.note("if it is not to vote:").command("member", "demote", show(m)))
                 : keepLearner(m);
     }
 
@@ -158,26 +164,30 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         ReplicaId replica = change.member().replica();
         String node = replica.node();
         if (view.configuration().removed().contains(replica)) {
-            return unsafe(replica + " was removed and can never join again; next: stop " + node
-                    + ", empty its data directory, and start it with --join");
+            return unsafe(
+                    replica + " was removed and can never join again",
+                    Step.of("stop " + node
+                            + ", empty its data directory, and start it with --join"));
         }
         for (Member m : members()) {
             if (m.replica().disk().equals(replica.disk())) {
-                return unsafe("the data directory of " + node + " is a copy: it has the disk id of "
-                        + m.replica().node() + "; next: start " + node + " on an empty directory");
+                return unsafe(
+                        "the data directory of " + node + " is a copy: it has the disk id of "
+                                + m.replica().node(),
+                        Step.of("start " + node + " on an empty directory"));
             }
         }
         int level = view.configuration().featureLevel();
         if (change.featureLevel() != 0 && change.featureLevel() < level) {
-            return unsafe(node + " supports feature level " + change.featureLevel()
-                    + " at most, but the cluster has level " + level
-                    + "; next: install the newer release of raftd on " + node);
+            return unsafe(
+                    node + " supports feature level " + change.featureLevel()
+                            + " at most, but the cluster has level " + level,
+                    Step.of("install the newer release of raftd on " + node));
         }
         List<Member> namesakes = membersNamed(new Name(node, null));
         if (change.inPlace() && namesakes.isEmpty()) {
             return new Refusal(
-                    Reason.NOT_FOUND,
-                    "no member '" + node + "' to replace; next: raftctl member list");
+                    Reason.NOT_FOUND, "no member '" + node + "' to replace", LIST_MEMBERS);
         }
         if (namesakes.isEmpty()) {
             return null;
@@ -185,20 +195,28 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         Member namesake = namesakes.get(0);
         if (namesakes.size() > 1) {
             Member waiting = namesakes.get(1);
-            return unsafe(waiting.replica() + " is waiting to replace " + namesake.replica()
-                    + " already; next: if that disk is lost too: raftctl member remove "
-                    + waiting.replica());
+            return unsafe(
+                    waiting.replica() + " is waiting to replace " + namesake.replica() + " already",
+                    Step.note("if that disk is lost too:")
+                            .command("member", "remove", waiting.replica()));
         }
         if (isLearner(namesake)) {
-            return unsafe(node + " is a learner already, on another disk;"
-                    + " next: if that disk is lost: raftctl member remove " + node
-                    + ", then add it again");
+            return unsafe(
+                    node + " is a learner already, on another disk",
+                    Step.note("if that disk is lost:").command("member", "remove", node),
+                    Step.note("then add it again"));
         }
         return change.inPlace()
                 ? null
-                : unsafe(node + " is a voter already, on another disk;"
-                        + " next: if that disk is lost: raftctl member replace " + node + " " + node
-                        + " " + change.member().address());
+                : unsafe(
+                        node + " is a voter already, on another disk",
+                        Step.note("if that disk is lost:")
+                                .command(
+                                        "member",
+                                        "replace",
+                                        node,
+                                        node,
+                                        change.member().address()));
     }
 
     @Override
@@ -213,9 +231,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         Member namesake = voterNamed(m.replica().node());
         if (namesake != null) {
-            return refused(m.replica() + " is waiting to replace the voter " + namesake.replica()
-                    + "; next: raftctl member replace " + m.replica().node() + " "
-                    + m.replica().node());
+            return refused(
+                    m.replica() + " is waiting to replace the voter " + namesake.replica(),
+                    replaceInPlace(m));
         }
         Refusal refusal = notReady(m);
         return refusal != null
@@ -235,10 +253,10 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 yield null;
             }
             case LAGGING, REBUILDING ->
-                unsafe(trouble(m) + "; next: raftctl wait caught-up=" + show(m));
+                unsafe(trouble(m), Step.run("wait", "caught-up=" + show(m)));
             case SILENT, DIVERGED, STALLED, FILES_LOST, DIRECTORY_LOST ->
-                unsafe(trouble(m) + ASK_DOCTOR);
-            case DISK_FULL, DISK_STALLED -> force ? null : unsafe(trouble(m) + ASK_DOCTOR);
+                unsafe(trouble(m), ASK_DOCTOR);
+            case DISK_FULL, DISK_STALLED -> force ? null : unsafe(trouble(m), ASK_DOCTOR);
         };
     }
 
@@ -257,9 +275,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             return keepLearner(m);
         }
         if (membersNamed(new Name(m.replica().node(), null)).size() > 1) {
-            return refused("a learner is waiting to replace " + m.replica()
-                    + "; next: raftctl member replace " + m.replica().node() + " "
-                    + m.replica().node());
+            return refused("a learner is waiting to replace " + m.replica(), replaceInPlace(m));
         }
         return isLastVoter(m)
                 ? lastVoter("demoted")
@@ -294,7 +310,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private MembershipPlan lastVoter(String what) {
         return refused(
                 current.voters().get(0).replica().node() + " is the last voter and cannot be "
-                        + what + "; next: raftctl member add ID HOST:PORT");
+                        + what,
+                ADD_MEMBER);
     }
 
     @Override
@@ -313,13 +330,16 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             }
             return membersNamed(change.old()).isEmpty()
                     ? unknown(change.old())
-                    : refused(show(successor) + " cannot replace itself;"
-                            + " next: start the new node on an empty directory");
+                    : refused(
+                            show(successor) + " cannot replace itself",
+                            Step.of("start the new node on an empty directory"));
         }
         Member old = found.get(0);
         if (isLearner(old)) {
-            return refused(show(old) + " is a learner, not a voter; next: raftctl member remove "
-                    + show(old) + "; raftctl member add ID HOST:PORT");
+            return refused(
+                    show(old) + " is a learner, not a voter",
+                    Step.run("member", "remove", show(old)),
+                    ADD_MEMBER);
         }
         // A learner with the old voter's id was waiting for this seat, and would now get another.
         List<Member> learners = current.learners().stream()
@@ -458,28 +478,33 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         Margin after = during.changed().margin();
         boolean live = during.canCommit();
         if (!live && !force) {
-            return new Refused(
-                    unsafe(
-                            before.canCommit()
-                                    ? what + " would stop all writes"
-                                            + obstacles(during, group.voters()) + " and leaves "
-                                            + after
-                                    : "no quorum: " + before.margin()
-                                            + obstacles(before, current.voters())),
-                    true);
+            return before.canCommit()
+                    ? unhealthy(
+                            what + " would stop all writes" + obstacles(during, group.voters()),
+                            " and leaves " + after)
+                    : unhealthy(
+                            "no quorum: " + before.margin() + obstacles(before, current.voters()),
+                            "");
         }
         boolean addsVoter = group.voters().size() >= current.voters().size()
                 && group.voters().stream().anyMatch(this::isLearner);
         String harm = addsVoter ? view.harm(during.changed()) : null;
         boolean weakens = harm != null;
         if (weakens && !force) {
-            return new Refused(unsafe(what + harm + obstacles(during, group.voters())), true);
+            return unhealthy(what + harm + obstacles(during, group.voters()), "");
         }
         checks.add("the change leaves " + after + (live && !weakens ? "" : "; forced"));
         return new Next(group, lease, featureLevel, before.margin(), after, checks);
     }
 
-    /** Returns the rest of a refusal: what is wrong with these voters, and what to do. */
+    /** Refuses a change that --force would allow, with the consequence {@code ifForced}. */
+    private MembershipPlan unhealthy(String problem, String ifForced) {
+        Step first = moved.isEmpty() ? ASK_DOCTOR : Step.of("start the node there first");
+        return new Refused(
+                unsafe(problem, first, Step.of("--force overrides this check" + ifForced)), true);
+    }
+
+    /** Returns the rest of a refusal's problem: what is wrong with these voters. */
     private String obstacles(Voters<ReplicaId> voters, List<Member> members) {
         List<String> obstacles = new ArrayList<>();
         for (Member m : members) {
@@ -492,9 +517,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         voters.apart()
                 .forEach(pair -> obstacles.add(
                         pair.get(0).node() + " and " + pair.get(1).node() + " are not connected"));
-        return (obstacles.isEmpty() ? "" : ": " + String.join(", ", obstacles))
-                + (moved.isEmpty() ? ASK_DOCTOR : "; next: start the node there first")
-                + "; --force overrides this check";
+        return obstacles.isEmpty() ? "" : ": " + String.join(", ", obstacles);
     }
 
     /**
@@ -507,8 +530,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         for (Member m : members()) {
             boolean same = mover != null && mover.node().equals(m.replica().node());
             if (m.address().equals(address) && !same && !verified) {
-                return unsafe(address + " is the address of " + show(m)
-                        + " already; next: give each member its own address");
+                return unsafe(
+                        address + " is the address of " + show(m) + " already",
+                        Step.of("give each member its own address"));
             }
         }
         return null;
@@ -543,18 +567,19 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private MembershipPlan unknown(Name name) {
-        String message = wasRemoved(name)
-                ? name + " was removed and is no longer a member"
-                : "no member '" + name + "'; next: raftctl member list";
-        return new Refused(new Refusal(Reason.NOT_FOUND, message));
+        Advice why = wasRemoved(name)
+                ? Advice.of(name + " was removed and is no longer a member")
+                : Advice.of("no member '" + name + "'", LIST_MEMBERS);
+        return new Refused(new Refusal(Reason.NOT_FOUND, why));
     }
 
     private MembershipPlan ambiguous(List<Member> found) {
-        return refused(found.get(0).replica().node() + " is the id of two members: "
-                + found.stream()
-                        .map(m -> m.replica() + (isLearner(m) ? " (learner)" : " (voter)"))
-                        .collect(Collectors.joining(" and "))
-                + "; next: use one of these names");
+        return refused(
+                found.get(0).replica().node() + " is the id of two members: "
+                        + found.stream()
+                                .map(m -> m.replica() + (isLearner(m) ? " (learner)" : " (voter)"))
+                                .collect(Collectors.joining(" and ")),
+                Step.of("use one of these names"));
     }
 
     /** Returns the member's node id, plus the start of its disk id if the node id is ambiguous. */
@@ -563,12 +588,16 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return membersNamed(new Name(node, null)).size() > 1 ? m.replica().toString() : node;
     }
 
-    private static MembershipPlan refused(String message) {
-        return new Refused(unsafe(message));
+    private static MembershipPlan refused(String problem, Step... next) {
+        return new Refused(unsafe(problem, next));
     }
 
-    private static Refusal unsafe(String message) {
-        return new Refusal(Reason.UNSAFE, message);
+    private static Refusal unsafe(String problem, Step... next) {
+        return new Refusal(Reason.UNSAFE, new Advice(problem, List.of(next)));
+    }
+
+    private static Step replaceInPlace(Member m) {
+        return Step.run("member", "replace", m.replica().node(), m.replica().node());
     }
 
     private static Refusal invalid(String message) {

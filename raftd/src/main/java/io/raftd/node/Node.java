@@ -23,6 +23,7 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
+import io.raftd.text.Advice;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -351,8 +352,8 @@ public final class Node {
         } else if (router != null && input instanceof Input.ForMember forMember) {
             forMember.deliverTo(router);
         } else if (input instanceof Input.Request request) {
-            String message = self.node() + " has no cluster: " + joining.hint();
-            request.reply().refused(new Refusal(Reason.NO_LEADER, message));
+            Advice why = joining.hint().within(self.node() + " has no cluster");
+            request.reply().refused(new Refusal(Reason.NO_LEADER, why));
         }
     }
 

@@ -10,6 +10,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -144,7 +145,7 @@ public record NodeStatus(
             boolean diverged,
             long diskStalledMs,
             LostFiles lostFiles,
-            @Nullable String hint) {}
+            @Nullable Advice hint) {}
 
     /**
      * The extent of the log. Invariants: {@code firstIndex - 1 <= appliedIndex <= commitIndex <=

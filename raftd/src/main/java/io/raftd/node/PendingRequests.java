@@ -12,6 +12,7 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Ready.ReadGrant;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,7 +129,7 @@ final class PendingRequests {
         }
         List<ReplicaId> full = raft.diskSpace().blocking();
         if (!full.isEmpty()) {
-            return new Refusal(Reason.NO_SPACE, noSpace(full));
+            return noSpace(full);
         }
         if (queue.isDiskBehind()) {
             return new Refusal(Reason.BUSY, "the disk of the leader cannot keep up");
@@ -140,18 +141,24 @@ final class PendingRequests {
      * Words the refusal of a write. A node whose repair is stuck reports no space too, and the
      * leader cannot tell that from a full disk, so the text must fit both.
      */
-    private String noSpace(List<ReplicaId> full) {
+    private Refusal noSpace(List<ReplicaId> full) {
         boolean othersSuffice = full.equals(List.of(raft.self()))
                 && raft.configuration().current().voters().size() > 2;
         return othersSuffice
-                ? "the disk of the leader is full or unusable; next: raftctl leader transfer"
-                : "full or unusable disk on " + names(full) + "; next: raftctl doctor";
+                ? new Refusal(
+                        Reason.NO_SPACE,
+                        "the disk of the leader is full or unusable",
+                        Step.run("leader", "transfer"))
+                : new Refusal(
+                        Reason.NO_SPACE,
+                        "full or unusable disk on " + names(full),
+                        Step.run("doctor"));
     }
 
     private void accept(Input.Propose request) {
         if (!disk.reserve(raft.undurableBytes() + collectedBytes, request.bytes())) {
             if (disk.isFull()) {
-                refuse(request, Reason.NO_SPACE, noSpace(List.of(raft.self())));
+                request.reply().refused(noSpace(List.of(raft.self())));
             } else {
                 request.reply().refused(MAKING_ROOM);
             }
@@ -202,8 +209,7 @@ final class PendingRequests {
 
     static Refusal noMember(String node) {
         return new Refusal(
-                Reason.NOT_FOUND,
-                "no member " + WireText.quoted(node) + "; next: raftctl member list");
+                Reason.NOT_FOUND, "no member " + WireText.quoted(node), Step.run("member", "list"));
     }
 
     /**
@@ -262,12 +268,11 @@ final class PendingRequests {
                 String node = Objects.requireNonNull(target).node();
                 yield new Refusal(
                         Reason.UNSAFE,
-                        node + " is not a voter and cannot lead; next: raftctl member promote "
-                                + node);
+                        node + " is not a voter and cannot lead",
+                        Step.run("member", "promote", node));
             }
             case NO_SUCCESSOR ->
-                new Refusal(
-                        Reason.UNSAFE, "no other voter is up to take over; next: raftctl status");
+                new Refusal(Reason.UNSAFE, "no other voter is up to take over", Step.run("status"));
             case IN_PROGRESS -> new Refusal(Reason.BUSY, "leadership is already being handed over");
         };
     }

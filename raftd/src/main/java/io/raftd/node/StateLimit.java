@@ -6,6 +6,7 @@ import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.ArrayDeque;
 import java.util.function.LongFunction;
@@ -188,11 +189,12 @@ final class StateLimit {
                 : 0;
     }
 
-    private String message(long state, long max) {
+    private Advice message(long state, long max) {
         String node = lowest().node();
-        return "the state is full: it uses " + Phrases.sizeOf(state, max)
-                + (node.isEmpty() ? "" : ", which is the limit of " + node)
-                + "; next: delete keys, or give " + (node.isEmpty() ? "all nodes" : node)
-                + " more heap or a larger --max-state";
+        return Advice.of(
+                "the state is full: it uses " + Phrases.sizeOf(state, max)
+                        + (node.isEmpty() ? "" : ", which is the limit of " + node),
+                "delete keys, or give " + (node.isEmpty() ? "all nodes" : node)
+                        + " more heap or a larger --max-state");
     }
 }

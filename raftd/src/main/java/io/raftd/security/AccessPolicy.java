@@ -1,6 +1,7 @@
 package io.raftd.security;
 
 import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
@@ -45,10 +46,10 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
                     || rule.isName(claims.node())) {
                 throw new TlsException(
                         Certificates.describe(certificate) + " is on the node's deny list",
-                        "get one with another name"
-                                + (CertificateAuthority.hasWritten(certificate)
-                                        ? ": raftctl tls client DIR NAME --role ROLE"
-                                        : ""));
+                        CertificateAuthority.hasWritten(certificate)
+                                ? Step.of("get one with another name:")
+                                        .command("tls", "client", "DIR", "NAME", "--role", "ROLE")
+                                : Step.of("get one with another name"));
             }
         }
         if (claims.role() != null) {

@@ -2,6 +2,7 @@ package io.raftd.security;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
+import io.raftd.text.Advice;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,17 +12,18 @@ import org.slf4j.LoggerFactory;
  *
  * @param action what it tried, for the audit trail
  * @param message for the caller
- * @param reason for the audit trail. Monitors read that, so it names no key.
+ * @param reason for the node's log, and its problem for the audit trail. Monitors read that, so it
+ *     names no key.
  */
-public record Denial(Rejection.Cause cause, String action, String message, String reason) {
+public record Denial(Rejection.Cause cause, String action, Advice message, Advice reason) {
     private static final Logger log = LoggerFactory.getLogger(Denial.class);
 
     /** Is no verdict on the caller, who should try again or at another node. */
     public static final Denial OLD_RIGHTS = new Denial(
             Rejection.Cause.OLD_RIGHTS,
             "",
-            "this node has yet to apply the newest users and roles",
-            "");
+            Advice.of("this node has yet to apply the newest users and roles"),
+            Advice.NONE);
 
     public boolean isFinal() {
         return cause != Rejection.Cause.OLD_RIGHTS;
@@ -29,7 +31,7 @@ public record Denial(Rejection.Cause cause, String action, String message, Strin
 
     /** Records the denial. etcd's clients are told little, so the node's log says why. */
     public void record(Caller caller) {
-        if (isFinal() && caller.record(action, ErrorCode.DENIED, reason)) {
+        if (isFinal() && caller.record(action, ErrorCode.DENIED, reason.problem())) {
             log.warn("refused a request from {}: {}", caller.host(), reason);
         }
     }

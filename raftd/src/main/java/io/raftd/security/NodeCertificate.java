@@ -1,5 +1,6 @@
 package io.raftd.security;
 
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.text.Advice;
 import io.raftd.tls.CertificatePath;
@@ -34,7 +35,7 @@ public final class NodeCertificate {
     private volatile InUse inUse;
 
     /** Why the node cannot use the files on its disk, or empty. */
-    private volatile String problem = "";
+    private volatile Advice problem = Advice.NONE;
 
     /**
      * Checked credentials. They are the same object unless the peers have files of their own.
@@ -116,7 +117,10 @@ public final class NodeCertificate {
 
     /** Describes the certificate in use. If the last reload failed, the status also says why. */
     public TlsStatus status() {
-        return inUse.status.toBuilder().setProblem(problem).build();
+        return inUse.status.toBuilder()
+                .setProblem(problem.toString())
+                .setProblemAdvice(WireAdvice.encode(problem))
+                .build();
     }
 
     /** Returns a warning for each CA for clients that is below one for peers, and the reverse. */
@@ -175,10 +179,10 @@ public final class NodeCertificate {
                         "TLS files reloaded: {}",
                         Certificates.describe(changed.chain().get(0)));
             }
-            problem = "";
+            problem = Advice.NONE;
         } catch (TlsException e) {
-            if (!problem.equals(e.getMessage())) {
-                problem = String.valueOf(e.getMessage());
+            if (!problem.equals(e.advice())) {
+                problem = e.advice();
                 log.warn("the old TLS files stay in use: {}", problem);
             }
         }

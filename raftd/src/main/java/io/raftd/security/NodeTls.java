@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.NodeCertificate.InUse;
+import io.raftd.text.Step;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.CertificatePath;
@@ -154,12 +155,13 @@ public final class NodeTls {
         if (path.certificates().stream().anyMatch(certificate.inUse()::isOnlyForClients)) {
             throw new TlsException(
                     Certificates.describe(leaf) + " comes from a CA for clients",
-                    "if it is a node, give it a --peer-cert from the CA for peers");
+                    Step.note("if it is a node, give it a --peer-cert from the CA for peers"));
         }
         if (!isVouchedFor(path, role) && policy.lists(leaf)) {
             throw new TlsException(
                     Certificates.describe(leaf) + " has only the role " + role,
-                    "if it is a node, map it to admin under [roles] on " + certificate.node());
+                    Step.note("if it is a node, map it to admin under [roles] on "
+                            + certificate.node()));
         }
     }
 
@@ -323,7 +325,7 @@ public final class NodeTls {
                 Credentials.hostOf(channel),
                 AuditTrail.CONNECT,
                 ErrorCode.DENIED,
-                refusal.getMessage());
+                refusal.advice().problem());
         return refusal;
     }
 

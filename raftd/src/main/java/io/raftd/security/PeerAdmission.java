@@ -3,6 +3,7 @@ package io.raftd.security;
 import io.raftd.protocol.Endpoint;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Step;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
@@ -54,7 +55,8 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
                 ? new TlsException(
                         Certificates.describe(certificate) + " claims to be " + claimedId
                                 + ", which " + self.node() + " does not know",
-                        "if it is a node, map it to admin under [roles] on " + self.node())
+                        Step.note(
+                                "if it is a node, map it to admin under [roles] on " + self.node()))
                 : Certificates.wrongNode(certificate, claimedId, hosts.get(0));
     }
 

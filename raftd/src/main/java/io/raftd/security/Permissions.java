@@ -1,7 +1,6 @@
 package io.raftd.security;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.accounts.Accounts;
 import io.raftd.accounts.User;
 import io.raftd.keys.KeyRange;
@@ -19,10 +18,11 @@ import io.raftd.protocol.wire.ResponseOrBuilder;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for what a caller may do. They are the same in every protocol. */
@@ -153,10 +153,10 @@ public final class Permissions {
             return new Denial(
                     Rejection.Cause.UNSPECIFIED,
                     Actions.of(request),
-                    Advice.join(
+                    Advice.of(
                             describe(caller) + " has no right to these keys",
-                            "see its roles: raftctl user get " + ShellWord.of(rights.user())),
-                    OUTSIDE_ROLES);
+                            Step.of("see its roles:").command("user", "get", rights.user())),
+                    Advice.of(OUTSIDE_ROLES));
         }
         if (!rights.role().includes(needed)) {
             return lacksRole(caller, rights, needed, Actions.of(request));
@@ -165,10 +165,10 @@ public final class Permissions {
         return new Denial(
                 Rejection.Cause.UNSPECIFIED,
                 Actions.of(request),
-                Advice.join(
+                Advice.of(
                         describe(caller) + " allows only keys that start with '" + prefix + "'",
                         stepWithin(prefix, request, needed)),
-                OUTSIDE_PREFIX);
+                Advice.of(OUTSIDE_PREFIX));
     }
 
     /** Returns whether the newer users and roles, of which the node knows, could forbid a call. */
@@ -194,8 +194,8 @@ public final class Permissions {
         return new Denial(
                 tried ? Rejection.Cause.INVALID_LOGIN : Rejection.Cause.NO_LOGIN,
                 action,
-                Advice.join(problem, tried ? "log in again" : "run again with --user NAME"),
-                problem);
+                Advice.of(problem, tried ? "log in again" : "run again with --user NAME"),
+                Advice.of(problem));
     }
 
     private static Denial lacksRole(
@@ -203,7 +203,7 @@ public final class Permissions {
         String has = rights.isUser()
                 ? " lacks the role " + needed + ", which '" + action + "' needs"
                 : " has the role " + rights.role() + ", but '" + action + "' needs " + needed;
-        String message = Advice.join(describe(caller) + has, howToGet(needed, caller));
+        Advice message = Advice.of(describe(caller) + has, howToGet(needed, caller));
         return new Denial(Rejection.Cause.UNSPECIFIED, action, message, message);
     }
 
@@ -214,29 +214,38 @@ public final class Permissions {
                 : "user '" + caller.name().getName() + "'";
     }
 
-    private static String howToGet(AccessRole role, Caller caller) {
+    private static Step howToGet(AccessRole role, Caller caller) {
         Credentials.Certified certificate = caller.credentials().certificate();
         if (certificate == null || !caller.user().isEmpty()) {
-            return "as an admin, run: raftctl user grant-role "
-                    + ShellWord.of(caller.name().getName()) + " "
-                    + (role == AccessRole.ADMIN ? Accounts.ROOT : role);
+            return Step.of("as an admin, run:")
+                    .command(
+                            "user",
+                            "grant-role",
+                            caller.name().getName(),
+                            role == AccessRole.ADMIN ? Accounts.ROOT : role);
         }
         return CertificateClaims.statesRole(certificate.x509())
-                ? "raftctl tls client DIR NAME --role " + role
-                : "add \"" + certificate.name().getName() + "\" = \"" + role
-                        + "\" under [roles] in each node's configuration file, and send SIGHUP";
+                ? Step.run(issueCertificate(role))
+                : Step.of("add \"" + certificate.name().getName() + "\" = \"" + role
+                        + "\" under [roles] in each node's configuration file, and send SIGHUP");
+    }
+
+    private static List<String> issueCertificate(AccessRole role) {
+        return List.of("tls", "client", "DIR", "NAME", "--role", role.toString());
     }
 
     /** Returns the next step for a caller whose request reaches beyond its prefix. */
-    private static String stepWithin(String prefix, Request request, AccessRole needed) {
-        String wider = "a certificate without --prefix: raftctl tls client DIR NAME --role ";
+    private static Step stepWithin(String prefix, Request request, AccessRole needed) {
+        Step wider =
+                Step.of("use a certificate without --prefix:").command(issueCertificate(needed));
         return switch (request.getOpCase()) {
-            case SCAN -> "raftctl kv scan " + ShellWord.of(prefix);
+            case SCAN -> Step.run("kv", "scan", prefix);
             case GET, PUT, DELETE, COMPARE_AND_SET, INCREMENT, TXN, HISTORY ->
                 request.getHistory().hasCompact()
-                        ? "use " + wider + needed
-                        : "begin the key, prefix or lock name with " + ShellWord.of(prefix);
-            default -> "use " + wider + needed;
+                        ? wider
+                        : Step.of(
+                                "begin the key, prefix or lock name with " + ShellWord.of(prefix));
+            default -> wider;
         };
     }
 

@@ -49,6 +49,7 @@ import io.raftd.server.store.ScanPage;
 import io.raftd.server.store.StoreCalls;
 import io.raftd.server.store.StoreServices;
 import io.raftd.server.store.TxnDecoder;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -122,7 +123,7 @@ public final class RequestDispatcher {
     }
 
     public void execute(Arrival arrival, Request request, byte[] body) {
-        String excess = excess(request, body);
+        Advice excess = excess(request, body);
         if (excess != null) {
             arrival.answer(ClientResponse.failed(ErrorCode.TOO_LARGE, excess));
             return;
@@ -130,23 +131,23 @@ public final class RequestDispatcher {
         try {
             dispatch(arrival, request, body);
         } catch (IllegalArgumentException e) {
-            arrival.answer(
-                    ClientResponse.failed(ErrorCode.INVALID, String.valueOf(e.getMessage())));
+            arrival.answer(ClientResponse.invalid(e));
         }
     }
 
     /** Returns an error message if the request exceeds a size limit, otherwise null. */
-    private @Nullable String excess(Request request, byte[] body) {
+    private @Nullable Advice excess(Request request, byte[] body) {
         if (request.hasRestore()) {
             NodeStatus.StateSize now = report.node().machine().size();
-            @Nullable String restore = RestoreRequests.excess(request.getRestore(), now);
+            Advice restore = RestoreRequests.excess(request.getRestore(), now);
             if (restore != null) {
                 return restore;
             }
         }
         int key = longestKey(request);
         if (key > Command.MAX_KEY_BYTES) {
-            return "the key has " + key + " bytes; the limit is " + Command.MAX_KEY_BYTES;
+            return Advice.of(
+                    "the key has " + key + " bytes; the limit is " + Command.MAX_KEY_BYTES);
         }
         int value = Math.max(body.length, request.getCompareAndSet().getValue().size());
         int pair = request.hasTxn()
@@ -155,7 +156,7 @@ public final class RequestDispatcher {
                         put -> put.getKey().size() + put.getValue().size())
                 : key + value;
         if (pair > maxBytes) {
-            return "key and value are larger than " + Phrases.size(maxBytes);
+            return Advice.of("key and value are larger than " + Phrases.size(maxBytes));
         }
         return null;
     }
@@ -253,9 +254,7 @@ public final class RequestDispatcher {
             case MEMBER_MOVED ->
                 arrival.answer(MembershipRequests.moved(
                         request.getMemberMoved().getMember(), report.node(), addresses));
-            case OP_NOT_SET ->
-                throw new IllegalArgumentException(
-                        "this raftd does not support that request; next: upgrade raftd");
+            case OP_NOT_SET -> throw ClientResponse.unsupported("request");
         }
     }
 

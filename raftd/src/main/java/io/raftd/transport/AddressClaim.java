@@ -37,7 +37,7 @@ public final class AddressClaim {
     private @Nullable UUID claimant;
     private long since;
     private long last;
-    private @Nullable String refusal;
+    private @Nullable Advice refusal;
 
     /**
      * Creates a detector that has seen no claim.
@@ -57,7 +57,7 @@ public final class AddressClaim {
      * while such clients are accepted.
      */
     @Nullable
-    String refusal(long now) {
+    Advice refusal(long now) {
         boolean lapsed = parent != null
                 && parent.equals(claimant)
                 && last - since <= EXPIRY
@@ -92,7 +92,7 @@ public final class AddressClaim {
         }
         last = now;
         if (cluster.equals(parent)) {
-            refusal = Advice.join(
+            refusal = Advice.of(
                     self.self().node() + " was restored as a second cluster, but cluster " + cluster
                             + " still has a leader and counts it as a member",
                     "to rejoin, check that the old cluster serves, stop "
@@ -107,10 +107,12 @@ public final class AddressClaim {
         if (now - since < MIN_DURATION) {
             return false;
         }
-        refusal = self.self().node() + " lost its disk as a member of cluster " + cluster
-                + " and has created a second cluster; next: stop it,"
-                + " and start it on an empty directory with --join " + hello.getAddress()
-                + "; to reach the second cluster: --cluster " + self.cluster();
+        refusal = Advice.of(
+                self.self().node() + " lost its disk as a member of cluster " + cluster
+                        + " and has created a second cluster",
+                "stop it," + " and start it on an empty directory with --join "
+                        + hello.getAddress(),
+                "to reach the second cluster: --cluster " + self.cluster());
         return true;
     }
 

@@ -1,12 +1,16 @@
 package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Condition;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.WireAdvice;
+import io.raftd.protocol.wire.AdviceInfo;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
 import io.raftd.transport.wire.Application;
 import io.raftd.transport.wire.Birth;
 import io.raftd.transport.wire.Referral;
@@ -17,6 +21,9 @@ import java.util.List;
 final class AutopilotCodec {
     private static final int MAX_HEARD = 128;
     private static final int MAX_STATUS = 4096;
+
+    /** Leaves space in a status for its step. */
+    private static final int MAX_PROBLEM = MAX_STATUS - 96;
 
     private AutopilotCodec() {}
 
@@ -30,13 +37,16 @@ final class AutopilotCodec {
                     .setMaxStateBytes(a.capabilities().maxStateBytes())
                     .addAllHeard(a.heard().stream().map(ReplicaIdCodec::wire).toList());
         } else if (message instanceof BootstrapMessage.Referral r) {
+            String problem = r.status().problem();
+            Advice status =
+                    r.status().about(problem.substring(0, Math.min(MAX_PROBLEM, problem.length())));
             wire.getReferralBuilder()
                     .setCluster(Uuids.bytes(r.cluster()))
                     .setTo(ReplicaIdCodec.wire(r.to()))
                     .setLeads(r.leads())
                     .addAllAddresses(r.addresses())
-                    .setStatus(r.status()
-                            .substring(0, Math.min(MAX_STATUS, r.status().length())))
+                    .setStatus(status.toString())
+                    .setAdvice(WireAdvice.encode(status).toByteString())
                     .setRebuild(r.rebuild());
         }
         return wire.build();
@@ -71,8 +81,19 @@ final class AutopilotCodec {
                 ReplicaIdCodec.replica(wire.getTo()),
                 wire.getLeads(),
                 List.copyOf(wire.getAddressesList()),
-                wire.getStatus(),
+                status(wire),
                 wire.getRebuild());
+    }
+
+    private static Advice status(Referral wire) {
+        try {
+            return WireAdvice.decode(
+                    !wire.getAdvice().isEmpty(),
+                    AdviceInfo.parseFrom(wire.getAdvice()),
+                    wire.getStatus());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the advice of a referral: " + e.getMessage(), e);
+        }
     }
 
     private static void checkLimit(String what, int count, int limit) {

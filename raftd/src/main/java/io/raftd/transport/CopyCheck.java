@@ -3,6 +3,7 @@ package io.raftd.transport;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
+import io.raftd.text.Advice;
 import io.raftd.text.CopyAdvice;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,10 @@ public final class CopyCheck implements ForwardingLink.Receiver {
 
     private final PeerLinks links;
     private final PeerLink link;
-    private final Consumer<String> found;
+    private final Consumer<Advice> found;
     private @Nullable Runnable start;
 
-    private CopyCheck(PeerLinks links, String stored, Consumer<String> found, Runnable start) {
+    private CopyCheck(PeerLinks links, String stored, Consumer<Advice> found, Runnable start) {
         this.links = links;
         this.found = found;
         this.start = start;
@@ -36,7 +37,7 @@ public final class CopyCheck implements ForwardingLink.Receiver {
      * @param found gets the advice for the operator if the node is a copy
      * @param start runs after the first attempt, and lets the node listen and call its peers
      */
-    public static void run(PeerLinks links, String listen, Consumer<String> found, Runnable start) {
+    public static void run(PeerLinks links, String listen, Consumer<Advice> found, Runnable start) {
         String stored = links.local.storedAddress(links.local.self());
         if (stored == null || stored.equals(listen)) {
             start.run();
@@ -51,8 +52,7 @@ public final class CopyCheck implements ForwardingLink.Receiver {
     public void connected(FrameLimits limits) {
         link.close();
         if (link.process() != links.local.process() && !hasMoved()) {
-            String advice =
-                    CopyAdvice.of(links.local.self().node(), link.address()).toString();
+            Advice advice = CopyAdvice.of(links.local.self().node(), link.address());
             links.withdraw(advice);
             found.accept(advice);
         }

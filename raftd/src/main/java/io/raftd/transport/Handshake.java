@@ -24,6 +24,7 @@ import io.raftd.security.Credentials;
 import io.raftd.security.Denial;
 import io.raftd.security.NodeTls;
 import io.raftd.security.Permissions;
+import io.raftd.text.Advice;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
 import java.io.IOException;
@@ -81,13 +82,16 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (waitedMs < TIMEOUT_MS) {
             checkLater(ctx);
         } else if (loggingIn) {
-            RejectHandler.send(ctx.channel(), ErrorCode.BUSY, "too many logins are waiting");
+            RejectHandler.send(
+                    ctx.channel(), ErrorCode.BUSY, Advice.of("too many logins are waiting"));
         } else if (caller == null && tls != null) {
             // A plain refusal would tell a slow caller that this node does not use TLS.
             ctx.close();
         } else {
             listener.rejectHandler.refuse(
-                    ctx.channel(), ErrorCode.INVALID, "no HELLO within " + TIMEOUT_MS + " ms");
+                    ctx.channel(),
+                    ErrorCode.INVALID,
+                    Advice.of("no HELLO within " + TIMEOUT_MS + " ms"));
         }
     }
 
@@ -130,7 +134,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             RejectHandler.send(
                     ctx.channel(),
                     ErrorCode.MISMATCH,
-                    listener.local.self().node() + " belongs to no cluster yet");
+                    Advice.of(listener.local.self().node() + " belongs to no cluster yet"));
             return;
         }
         switch (hello.getPurpose()) {
@@ -183,7 +187,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                     now.self(),
                     now.membership().configuration());
         } catch (TlsException e) {
-            sender.record("connect as node " + hello.getNode(), ErrorCode.DENIED, e.getMessage());
+            sender.record(
+                    "connect as node " + hello.getNode(),
+                    ErrorCode.DENIED,
+                    e.advice().problem());
             throw e;
         } catch (IllegalArgumentException e) {
             throw new FrameException(ErrorCode.INVALID, "invalid HELLO: " + e.getMessage());
@@ -196,14 +203,14 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         listener.links.checkNotWithdrawn();
         Listener.Admission admission = listener.admission;
         boolean named = !hello.getCluster().isEmpty();
-        String claimed = listener.claimed();
+        Advice claimed = listener.claimed();
         if (claimed != null && !named) {
-            throw HandshakeInfo.mismatch(claimed);
+            throw new FrameException(ErrorCode.MISMATCH, claimed);
         }
         Pool.Account account = hello.getNode().isEmpty()
                 ? admission.connections().account(client)
                 : admission.connections().nodeAccount("other nodes");
-        String full = listener.admitClient(ctx.channel(), account, named);
+        Advice full = listener.admitClient(ctx.channel(), account, named);
         if (full != null) {
             throw new FrameException(ErrorCode.BUSY, full);
         }
@@ -222,7 +229,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         BooleanSupplier waits = () -> !ctx.isRemoved() && ctx.channel().isActive();
         Consumer<FrameException> refuse = cause -> {
             if (waits.getAsBoolean()) {
-                RejectHandler.send(ctx.channel(), cause.code(), String.valueOf(cause.getMessage()));
+                RejectHandler.send(ctx.channel(), cause.code(), cause.advice());
             }
         };
         Consumer<Credentials> admit = proven -> {

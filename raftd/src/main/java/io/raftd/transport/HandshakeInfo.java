@@ -13,6 +13,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.NodeTls;
+import io.raftd.text.Advice;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -114,9 +115,11 @@ public record HandshakeInfo(
                 ? null
                 : new FrameException(
                         ErrorCode.MISMATCH,
-                        "the cluster has feature level " + c.featureLevel() + ", but raftd on "
-                                + node + " supports only " + featureLevel
-                                + "; next: install the newer release there");
+                        Advice.of(
+                                "the cluster has feature level " + c.featureLevel()
+                                        + ", but raftd on " + node + " supports only "
+                                        + featureLevel,
+                                "install the newer release there"));
     }
 
     /** Starts a HELLO that identifies this node. The caller adds the purpose and the target. */

@@ -23,7 +23,12 @@ import java.util.function.Consumer;
  * pass. Without them the connection would close, which would block the other direction too.
  */
 public final class LinkFaults {
-    private static final String CUT_OFF = "cut off by an injected fault";
+    /** Ends a connection over a link that is blocked in both directions. */
+    static final class CutOff extends IOException {
+        CutOff() {
+            super("cut off by an injected fault");
+        }
+    }
 
     private Map<String, Fault> faults = Map.of();
 
@@ -58,7 +63,7 @@ public final class LinkFaults {
     /** Throws if the link to the peer is blocked in both directions. */
     void checkReachable(String peer) throws IOException {
         if (with(peer).cutsOff()) {
-            throw new IOException(CUT_OFF);
+            throw new CutOff();
         }
     }
 
@@ -87,7 +92,7 @@ public final class LinkFaults {
         public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
             if (isHandshake(message) && with(peer).cutsOff()) {
                 promise.trySuccess();
-                ctx.fireExceptionCaught(new IOException(CUT_OFF));
+                ctx.fireExceptionCaught(new CutOff());
             } else if (isLost(message, with(peer).dropSent)) {
                 promise.trySuccess();
             } else if (passesWithoutDelay(message, sent)) {
@@ -106,7 +111,7 @@ public final class LinkFaults {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             if (isHandshake(message) && with(peer).cutsOff()) {
-                ctx.fireExceptionCaught(new IOException(CUT_OFF));
+                ctx.fireExceptionCaught(new CutOff());
             } else if (isLost(message, with(peer).dropReceived)) {
                 return;
             } else if (passesWithoutDelay(message, received)) {

@@ -18,12 +18,14 @@ import io.raftd.security.AuditTrail;
 import io.raftd.security.Credentials;
 import io.raftd.security.Logins;
 import io.raftd.security.NodeTls;
+import io.raftd.text.Advice;
 import io.raftd.transport.accept.HttpClients;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.transport.accept.UnidentifiedConnections;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -179,21 +181,22 @@ public final class Listener {
     }
 
     /** Returns why clients that name no cluster are refused, or null. */
-    public @Nullable String refusal() {
+    public @Nullable Advice refusal() {
         return links.refusal() == null ? claimed() : links.refusal();
     }
 
     /** Returns the refusal that the claim of another cluster causes, or null. */
     @Nullable
-    String claimed() {
+    Advice claimed() {
         return claim.refusal(sockets.loop().ticker().nanoTime());
     }
 
     private @Nullable String admitHttpClient(Channel accepted, Credentials caller) {
-        String claimed = refusal();
-        return claimed != null
-                ? claimed
-                : admitClient(accepted, admission.connections().account(caller), false);
+        Advice why = refusal();
+        if (why == null) {
+            why = admitClient(accepted, admission.connections().account(caller), false);
+        }
+        return why == null ? null : why.toString();
     }
 
     /** Records that the connection has finished its handshake. */
@@ -208,16 +211,16 @@ public final class Listener {
      */
     void onHello(Hello hello) {
         if (claim.heard(hello, local.status().get(), sockets.loop().ticker().nanoTime())) {
-            dismiss(String.valueOf(claimed()), false);
+            dismiss(Objects.requireNonNull(claimed()), false);
         }
     }
 
     /** Disconnects all clients, because the node has turned out to be a copy. */
-    public void dismissAll(String why) {
+    public void dismissAll(Advice why) {
         dismiss(why, true);
     }
 
-    private void dismiss(String why, boolean all) {
+    private void dismiss(Advice why, boolean all) {
         log.warn("clients are refused: {}", why);
         Map.copyOf(clients).forEach((client, named) -> {
             if (named && !all) {
@@ -237,7 +240,7 @@ public final class Listener {
      * @param named whether the client's HELLO contained a cluster id
      */
     @Nullable
-    String admitClient(Channel accepted, Pool.Account account, boolean named) {
+    Advice admitClient(Channel accepted, Pool.Account account, boolean named) {
         if (!account.takePlace(() -> UnidentifiedConnections.closeAtOnce(accepted))) {
             return account.refusal();
         }

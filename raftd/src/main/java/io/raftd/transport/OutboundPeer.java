@@ -18,6 +18,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.security.Credentials;
 import io.raftd.security.NodeTls;
+import io.raftd.text.LinkFailure;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
 import java.io.IOException;
@@ -153,7 +154,7 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
             Certificates.checkNode(requireNonNull(peer.certificate()).x509(), link.node(), host);
             sendHello(ctx);
         } catch (TlsException e) {
-            peer.record("answer as " + link.name(), ErrorCode.DENIED, e.getMessage());
+            peer.record("answer as " + link.name(), ErrorCode.DENIED, e.advice().problem());
             handshakeFailed(ctx, e);
         }
     }
@@ -163,15 +164,15 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
             return;
         }
         if (cause instanceof TlsException) {
-            link.failed(String.valueOf(cause.getMessage()));
+            link.rejected(String.valueOf(cause.getMessage()));
         } else if (!(cause instanceof NotSslRecordException)) {
-            link.failed("the TLS handshake was interrupted");
+            link.rejected("the TLS handshake was interrupted");
         } else if (requireNonNull(tls).acceptsPlain()) {
             close();
             tls = null;
             open(requireNonNull(address));
         } else {
-            link.failed(
+            link.rejected(
                     "it does not use TLS; start it with --tls, or this node with --accept-plain");
         }
     }
@@ -195,7 +196,7 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (ctx.channel() == channel) {
-            link.ended("the connection was closed");
+            link.ended(LinkFailure.OTHER, "the connection was closed");
         }
     }
 
@@ -204,7 +205,8 @@ final class OutboundPeer extends SimpleChannelInboundHandler<Frame> implements D
         if (ctx.channel() != channel) {
             ctx.close();
         } else if (cause instanceof IOException) {
-            link.ended(reason(cause));
+            boolean injected = cause instanceof LinkFaults.CutOff;
+            link.ended(injected ? LinkFailure.INJECTED : LinkFailure.OTHER, reason(cause));
         } else {
             link.failed(reason(cause));
         }

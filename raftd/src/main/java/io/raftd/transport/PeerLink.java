@@ -15,10 +15,11 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.LinkFailure;
+import io.raftd.text.LinkProblem;
 import io.raftd.transport.Dialer.Connection;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,6 +90,8 @@ public final class PeerLink implements ForwardingLink {
     private boolean reset;
 
     private @Nullable String problem;
+
+    private LinkFailure failure = LinkFailure.OTHER;
 
     /**
      * Receives the responses to the client requests that this link forwards. It is null if the link
@@ -192,15 +195,20 @@ public final class PeerLink implements ForwardingLink {
 
     /** Returns why the link does not work, or null if it does. */
     @Nullable
-    String problem() {
+    LinkProblem problem() {
+        String peer = target == null ? address : target.node();
         if (ready == null) {
-            return Objects.requireNonNullElse(problem, "no answer yet");
+            return problem == null
+                    ? new LinkProblem(peer, LinkFailure.OTHER, "no answer yet")
+                    : new LinkProblem(peer, failure, problem);
         }
         LinkFaults faults = dialer.faults();
         if (faults != null && target != null && faults.drops(target.node())) {
-            return "an injected fault drops messages";
+            return new LinkProblem(peer, LinkFailure.INJECTED, "an injected fault drops messages");
         }
-        return unanswered * links.tickMs() > REPORTED_SILENCE_MS ? SILENT : null;
+        return unanswered * links.tickMs() > REPORTED_SILENCE_MS
+                ? new LinkProblem(peer, LinkFailure.OTHER, SILENT)
+                : null;
     }
 
     /** Returns whether the link is down, and not only because its first attempt is in progress. */
@@ -284,7 +292,7 @@ public final class PeerLink implements ForwardingLink {
 
     /** Handles ECONNREFUSED. */
     void nobodyListens(String why) {
-        failed(why, true);
+        failed(LinkFailure.OTHER, why, true);
         if (reset && !closed && target != null) {
             reset = false;
             links.events.gone(target);
@@ -293,11 +301,16 @@ public final class PeerLink implements ForwardingLink {
 
     /** Records the failure and schedules a retry. */
     void failed(String why) {
-        failed(why, false);
+        failed(LinkFailure.OTHER, why, false);
     }
 
-    private void failed(String why, boolean mayStartLater) {
-        disconnected(why, mayStartLater);
+    /** Works like {@link #failed(String)} if one of the two nodes does not accept the other. */
+    void rejected(String why) {
+        failed(LinkFailure.REJECTED, why, false);
+    }
+
+    private void failed(LinkFailure kind, String why, boolean mayStartLater) {
+        disconnected(kind, why, mayStartLater);
         dialLater();
     }
 
@@ -306,10 +319,10 @@ public final class PeerLink implements ForwardingLink {
      * for at least one call of {@link #tick}. After losing a stable connection, this link
      * reconnects at once to find out whether the peer is still running.
      */
-    void ended(String why) {
+    void ended(LinkFailure kind, String why) {
         boolean worked = ready != null;
         boolean held = worked && failures == 0;
-        disconnected(why, false);
+        disconnected(kind, why, false);
         reset |= worked;
         if (held) {
             failures++;
@@ -320,7 +333,8 @@ public final class PeerLink implements ForwardingLink {
     }
 
     /** Marks the link as down. Logs the reason unless it equals the previous reason. */
-    private void disconnected(String cause, boolean mayStartLater) {
+    private void disconnected(LinkFailure kind, String cause, boolean mayStartLater) {
+        failure = kind;
         String why = ready == null && connection != null ? addresses.failed(cause) : cause;
         roundTripUs = null;
         lostAt = ready == null ? lostAt : (Long) dialer.nanoTime();
@@ -413,6 +427,7 @@ public final class PeerLink implements ForwardingLink {
                 links.events.removed(name);
             }
             failed(
+                    LinkFailure.REJECTED,
                     "refused, " + (code == null ? refused.getCode() : code) + ": "
                             + refused.getMessage(),
                     code == ErrorCode.MISMATCH);
@@ -444,12 +459,12 @@ public final class PeerLink implements ForwardingLink {
         }
         FrameException outdated = links.local.outdated(welcome.getNode(), level);
         if (outdated != null) {
-            failed(String.valueOf(outdated.getMessage()));
+            rejected(String.valueOf(outdated.getMessage()));
             return;
         }
         answer = welcome;
         if (target == null && links.isDeadEnd(address, welcome)) {
-            failed(welcome.getNode() + " belongs to no cluster yet", true);
+            failed(LinkFailure.OTHER, welcome.getNode() + " belongs to no cluster yet", true);
             return;
         }
         addresses.worked();

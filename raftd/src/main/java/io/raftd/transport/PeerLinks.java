@@ -8,6 +8,7 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.wire.Hello;
@@ -18,6 +19,9 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
+import io.raftd.text.LinkProblem;
+import io.raftd.text.Step;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
 import java.io.IOException;
@@ -99,7 +103,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     private List<String> joinAddresses = List.of();
     private boolean open;
     private boolean closed;
-    private @Nullable String refusal;
+    private @Nullable Advice refusal;
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
@@ -311,13 +315,12 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         Member after = elsewhere(replica);
         if (after != null && !after.equals(before)) {
             log.warn(
-                    "{} advertises {}, but the cluster has it at {};"
-                            + " next: if it has moved: raftctl member update {} {}",
-                    replica.node(),
-                    next.address,
-                    configuredAddress(replica),
-                    replica.node(),
-                    next.address);
+                    "{}",
+                    Advice.of(
+                            replica.node() + " advertises " + next.address
+                                    + ", but the cluster has it at " + configuredAddress(replica),
+                            Step.note("if it has moved:")
+                                    .command("member", "update", replica.node(), next.address)));
         }
     }
 
@@ -496,13 +499,13 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     }
 
     /** Ends all contact with other nodes and with clients, until the process ends. */
-    void withdraw(String why) {
+    void withdraw(Advice why) {
         refusal = why;
         close();
     }
 
     /** Returns why this node refuses every caller, or null. */
-    public @Nullable String refusal() {
+    public @Nullable Advice refusal() {
         return refusal;
     }
 
@@ -512,7 +515,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     void checkNotWithdrawn() throws FrameException {
         if (refusal != null) {
-            throw HandshakeInfo.mismatch(refusal);
+            throw new FrameException(ErrorCode.MISMATCH, refusal);
         }
     }
 
@@ -529,8 +532,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
      * answer.
      */
     @Override
-    public Map<Member, String> problems() {
-        Map<Member, String> problems = new LinkedHashMap<>();
+    public Map<Member, LinkProblem> problems() {
+        Map<Member, LinkProblem> problems = new LinkedHashMap<>();
         Map<ReplicaId, PeerLink> needed = new TreeMap<>(peers);
         callBacks.forEach((caller, callBack) -> {
             if (callBack.link().hasFailed()
@@ -540,7 +543,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
             }
         });
         needed.forEach((peer, link) -> {
-            String problem = link.problem();
+            LinkProblem problem = link.problem();
             if (problem != null) {
                 problems.put(new Member(peer, link.address()), problem);
             }

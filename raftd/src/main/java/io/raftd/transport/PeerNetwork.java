@@ -4,6 +4,7 @@ import io.raftd.node.port.Transport;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.LinkProblem;
 
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.UUID;
 /** A transport that also describes its connections, for a node's status. */
 public interface PeerNetwork extends Transport {
     /** Returns each peer that cannot be reached, at the address that is tried, with the reason. */
-    Map<Member, String> problems();
+    Map<Member, LinkProblem> problems();
 
     /** Returns the peers that announce another address than the configuration has. */
     List<Member> elsewhere();

@@ -15,7 +15,9 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Refused;
+import io.raftd.text.Advice;
 import io.raftd.tls.TlsException;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -55,9 +57,9 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
                 ? thrown.getCause()
                 : thrown;
         if (cause instanceof FrameException e) {
-            refuse(ctx.channel(), e.code(), String.valueOf(e.getMessage()));
+            refuse(ctx.channel(), e.code(), e.advice());
         } else if (cause instanceof TlsException e) {
-            refuse(ctx.channel(), ErrorCode.DENIED, String.valueOf(e.getMessage()));
+            refuse(ctx.channel(), ErrorCode.DENIED, e.advice());
         } else if (cause instanceof IOException || cause instanceof ReadTimeoutException) {
             log.debug(
                     "connection from {} closed: {}",
@@ -73,7 +75,7 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    void refuse(Channel channel, ErrorCode code, String message) {
+    void refuse(Channel channel, ErrorCode code, Advice message) {
         int held = (code == ErrorCode.DENIED ? denials : throttle)
                 .pass(channel.eventLoop().ticker().nanoTime());
         if (held >= 0) {
@@ -87,10 +89,13 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     }
 
     /** Works like {@link #refuse}, but logs nothing. */
-    static void send(Channel channel, ErrorCode code, String message) {
+    static void send(Channel channel, ErrorCode code, Advice message) {
         stopReading(channel.pipeline());
-        Refused refused =
-                Refused.newBuilder().setCode(code.number()).setMessage(message).build();
+        Refused refused = Refused.newBuilder()
+                .setCode(code.number())
+                .setMessage(message.toString())
+                .setAdvice(WireAdvice.encode(message))
+                .build();
         channel.writeAndFlush(Frame.of(FrameKind.REFUSED, 0, refused.toByteArray(), Frame.EMPTY))
                 .addListener((ChannelFutureListener) done -> linger(channel));
     }

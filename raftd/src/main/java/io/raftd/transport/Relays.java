@@ -18,6 +18,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.security.Caller;
+import io.raftd.text.Advice;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -126,7 +127,7 @@ final class Relays {
 
         private void refuse(ChannelHandlerContext ctx, String cause) {
             if (!isOver(ctx)) {
-                RejectHandler.send(ctx.channel(), ErrorCode.UNREACHABLE, cause);
+                RejectHandler.send(ctx.channel(), ErrorCode.UNREACHABLE, Advice.of(cause));
             }
         }
 

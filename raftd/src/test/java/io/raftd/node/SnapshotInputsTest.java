@@ -401,7 +401,7 @@ class SnapshotInputsTest {
     void refusesMissingSnapshotAndInvalidOffset() {
         assertThat(read(3, 1, 0, 10).refusal())
                 .isEqualTo(new Refusal(
-                        Reason.NOT_FOUND, "this node has no snapshot at index 3, term 1", null));
+                        Reason.NOT_FOUND, "this node has no snapshot at index 3, term 1"));
         write(10);
         Snapshot taken = taken();
         assertThat(read(3, 2, 0, 10).refusal().message())

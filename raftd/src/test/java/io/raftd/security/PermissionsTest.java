@@ -51,7 +51,7 @@ class PermissionsTest {
             if (refusal == null) {
                 allowed.add(kind.getName());
             } else {
-                assertThat(refusal.message()).doesNotContain("secret");
+                assertThat(refusal.message()).asString().doesNotContain("secret");
             }
         }
         assertThat(allowed).containsExactlyInAnyOrder(expected.split(" "));

@@ -59,7 +59,7 @@ class MembershipRequestsTest {
     private Input.ChangeMembers submit(ChangeMembers.Builder change) {
         ask(change);
         Input.ChangeMembers input = (Input.ChangeMembers) server.inputs.remove();
-        input.reply().refused(new Refusal(Reason.BUSY, "busy", null));
+        input.reply().refused(new Refusal(Reason.BUSY, "busy"));
         server.service.flush();
         expect(client, 1, ErrorCode.BUSY);
         return input;
@@ -199,7 +199,7 @@ class MembershipRequestsTest {
     void mapsRefusalsToExitCodes(Reason reason, ErrorCode code, int exit) {
         ask(any().setPromote(wire("n2")));
         Input.ChangeMembers input = (Input.ChangeMembers) server.inputs.remove();
-        input.reply().refused(new Refusal(reason, "because", null));
+        input.reply().refused(new Refusal(reason, "because"));
         server.service.flush();
         expect(client, 1, code);
         assertThat(code.exit()).isEqualTo(exit);

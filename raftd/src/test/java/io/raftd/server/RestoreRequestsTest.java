@@ -67,9 +67,14 @@ class RestoreRequestsTest {
         Restore wire = step().setBegin(begin).build();
         assertThat(RestoreRequests.excess(wire, size(100, 300, 200))).isNull();
         assertThat(RestoreRequests.excess(wire, size(101, 300, 200)))
+                .asString()
                 .contains("needs 300 MiB", "only 299 MiB is free;", "-Xmx825m");
-        assertThat(RestoreRequests.excess(wire, size(0, 299, 400))).contains("--max-state");
-        assertThat(RestoreRequests.excess(wire, size(500, 300, 200))).contains("only 0 B is free;");
+        assertThat(RestoreRequests.excess(wire, size(0, 299, 400)))
+                .asString()
+                .contains("--max-state");
+        assertThat(RestoreRequests.excess(wire, size(500, 300, 200)))
+                .asString()
+                .contains("only 0 B is free;");
         ask(step().setBegin(begin.setBytes(Long.MAX_VALUE)), Frame.EMPTY);
         expect(client, 1, ErrorCode.TOO_LARGE);
     }

@@ -59,6 +59,9 @@ import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.archive.ArchiveDirectory;
+import io.raftd.text.Advice;
+import io.raftd.text.LinkFailure;
+import io.raftd.text.LinkProblem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -261,7 +264,8 @@ final class ServerFixture {
                         0xbeefL,
                         1234,
                         new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
-                new NodeStatus.Alarms(diskFull, diverged, diskStalledMs, lostFiles, "a hint"),
+                new NodeStatus.Alarms(
+                        diskFull, diverged, diskStalledMs, lostFiles, Advice.of("a hint")),
                 NodeStatus.PendingWork.NONE,
                 NodeStatus.Lifecycle.MANUAL);
     }
@@ -381,8 +385,10 @@ final class ServerFixture {
         }
 
         @Override
-        public Map<Member, String> problems() {
-            return Map.of(new Member(N2, "127.0.0.1:7002"), "connection refused");
+        public Map<Member, LinkProblem> problems() {
+            return Map.of(
+                    new Member(N2, "127.0.0.1:7002"),
+                    new LinkProblem("n2", LinkFailure.OTHER, "connection refused"));
         }
     }
 

@@ -84,7 +84,7 @@ class SnapshotRequestsTest {
         ask(Request.newBuilder().setSnapshotSend(SnapshotSend.newBuilder().setNode("n3")));
         send = (Input.SendSnapshot) server.inputs.remove();
         assertThat(send.disk()).isNull();
-        send.reply().refused(new Refusal(Reason.NOT_FOUND, "n3 is no member", null));
+        send.reply().refused(new Refusal(Reason.NOT_FOUND, "n3 is no member"));
         server.service.flush();
         expect(client, 1, ErrorCode.NOT_FOUND);
     }
@@ -130,7 +130,7 @@ class SnapshotRequestsTest {
 
     @Test
     void reportsFailureToTakeSnapshot() {
-        taken(7).reply().refused(new Refusal(Reason.FAILED, "no snapshot was taken: full", null));
+        taken(7).reply().refused(new Refusal(Reason.FAILED, "no snapshot was taken: full"));
         server.service.flush();
         assertThat(expect(client, 1, ErrorCode.FAILED).getMessage())
                 .isEqualTo("no snapshot was taken: full");
@@ -168,7 +168,7 @@ class SnapshotRequestsTest {
         for (int asked : new int[] {(1 << 20) + 1, Integer.MAX_VALUE, -1}) {
             Input.ReadSnapshot read = read(SnapshotRead.newBuilder().setMaxBytes(asked));
             assertThat(read.maxBytes()).isEqualTo(1 << 20);
-            read.reply().refused(new Refusal(Reason.NOT_FOUND, "gone", null));
+            read.reply().refused(new Refusal(Reason.NOT_FOUND, "gone"));
             server.service.flush();
             expect(client, 1, ErrorCode.NOT_FOUND);
         }

@@ -83,7 +83,9 @@ class AutopilotScenarioTest {
         node.loseDisk();
         world.run(9 * SECOND);
         assertThat(steps).isEmpty();
-        assertThat(status(node).alarms().hint()).contains("its old disk must be silent for 10 s");
+        assertThat(status(node).alarms().hint())
+                .asString()
+                .contains("its old disk must be silent for 10 s");
         awaitVoter(node);
         assertThat(members().members()).hasSize(3);
         assertThat(steps).containsExactly("add " + node.id(), "replace " + node.id());
@@ -160,7 +162,7 @@ class AutopilotScenarioTest {
         assertThat(status(survivor).membership().configuration()).isEqualTo(before);
         assertThat(world.nodes()).filteredOn(node -> node.isLost()).allSatisfy(node -> {
             assertThat(status(node).state()).isEqualTo(MemberState.WAITING);
-            assertThat(status(node).alarms().hint()).contains("to have a leader");
+            assertThat(status(node).alarms().hint()).asString().contains("to have a leader");
         });
     }
 
@@ -256,7 +258,7 @@ class AutopilotScenarioTest {
         }
         world.run(MINUTE);
         assertThat(steps).isEmpty();
-        assertThat(status(spare).alarms().hint()).contains("leads without --autopilot");
+        assertThat(status(spare).alarms().hint()).asString().contains("leads without --autopilot");
     }
 
     @Test
@@ -270,7 +272,10 @@ class AutopilotScenarioTest {
                 .singleElement()
                 .isEqualTo(damaged);
         assertThat(status(node).state()).isEqualTo(MemberState.DAMAGED);
-        assertThat(status(node).alarms().hint()).startsWith("log/").contains("to have a leader");
+        assertThat(status(node).alarms().hint())
+                .asString()
+                .startsWith("log/")
+                .contains("to have a leader");
     }
 
     @ParameterizedTest

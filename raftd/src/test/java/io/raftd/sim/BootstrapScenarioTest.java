@@ -22,6 +22,7 @@ class BootstrapScenarioTest {
         world.run(20 * SECOND);
         assertThat(status(world.nodes().get(0)).state()).isEqualTo(MemberState.FORMING);
         assertThat(status(world.nodes().get(0)).alarms().hint())
+                .asString()
                 .startsWith("waiting for n3=")
                 .contains(" to connect to n1 at ");
         world.nodes().get(2).start();
@@ -47,6 +48,7 @@ class BootstrapScenarioTest {
         world.nodes().get(0).stallDisk(5 * SECOND, () -> {});
         world.run(3 * SECOND);
         assertThat(status(world.nodes().get(1)).alarms().hint())
+                .asString()
                 .startsWith("waiting for n1=")
                 .endsWith(" to form the cluster");
         world.settle();
@@ -62,7 +64,9 @@ class BootstrapScenarioTest {
         wiped.start();
         cluster.run(20 * SECOND);
         assertThat(status(wiped).state()).isEqualTo(MemberState.WAITING);
-        assertThat(status(wiped).alarms().hint()).contains("raftctl member replace " + wiped.id());
+        assertThat(status(wiped).alarms().hint())
+                .asString()
+                .contains("raftctl member replace " + wiped.id());
         assertThat(replica(wiped).disk()).isNotEqualTo(lost);
         cluster.write();
     }
@@ -96,6 +100,7 @@ class BootstrapScenarioTest {
         }
         assertThat(founders)
                 .allSatisfy(founder -> assertThat(status(founder).alarms().hint())
+                        .asString()
                         .contains("restart these nodes with --join"));
     }
 

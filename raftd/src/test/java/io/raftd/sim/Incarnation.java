@@ -228,7 +228,11 @@ final class Incarnation implements NodeHost {
         if (sockets == null) {
             assembly.start();
         } else {
-            CopyCheck.run(sockets.links(), machine.address(), machine::note, this::listen);
+            CopyCheck.run(
+                    sockets.links(),
+                    machine.address(),
+                    advice -> machine.note(advice.toString()),
+                    this::listen);
         }
     }
 

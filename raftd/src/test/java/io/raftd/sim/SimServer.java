@@ -20,6 +20,7 @@ import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
+import io.raftd.text.Advice;
 import io.raftd.transport.HandshakeInfo;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class SimServer {
     }
 
     /** Returns why the node refuses its clients, or null. */
-    public @Nullable String refusal() {
+    public @Nullable Advice refusal() {
         return process.sockets().links().refusal();
     }
 

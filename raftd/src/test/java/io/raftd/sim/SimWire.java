@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.Joiner;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.LinkProblem;
 import io.raftd.transport.Packet;
 import io.raftd.transport.PeerNetwork;
 import java.util.ArrayList;
@@ -165,7 +166,7 @@ final class SimWire implements PeerNetwork {
     }
 
     @Override
-    public Map<Member, String> problems() {
+    public Map<Member, LinkProblem> problems() {
         return Map.of();
     }
 

@@ -35,6 +35,7 @@ class AddressClaimTest {
         assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION))
                 .isTrue();
         assertThat(claim.refusal(0))
+                .asString()
                 .contains(
                         "n1 lost its disk as a member of cluster " + OTHER, "--join 127.0.0.1:7002")
                 .contains("--cluster " + SampleMessages.CLUSTER);
@@ -80,6 +81,7 @@ class AddressClaimTest {
         Hello hello = claimingHello().toBuilder().setLeadsTarget(true).build();
         assertThat(restored.heard(hello, alone, 0)).isTrue();
         assertThat(restored.refusal(0))
+                .asString()
                 .contains("--join 127.0.0.1:7002", "stop all nodes of the old cluster");
     }
 

@@ -11,6 +11,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
 import io.raftd.raft.model.Entry;
+import io.raftd.text.Advice;
 import io.raftd.transport.wire.Birth;
 import io.raftd.transport.wire.Replica;
 import java.util.Arrays;
@@ -116,7 +117,7 @@ class BootstrapCodecTest {
                         SampleMessages.N2,
                         true,
                         List.of("a:1", "b:2"),
-                        "waits",
+                        Advice.of("waits"),
                         true));
         assertThat(messages)
                 .allSatisfy(m -> assertThat(decoded(BootstrapCodec.encode(m))).isEqualTo(m));
@@ -139,7 +140,7 @@ class BootstrapCodecTest {
                         SampleMessages.N2,
                         true,
                         List.of("no address"),
-                        "",
+                        Advice.of(""),
                         false),
                 new BootstrapMessage.Referral(
                         SampleMessages.N1,
@@ -148,7 +149,7 @@ class BootstrapCodecTest {
                         SampleMessages.N2,
                         true,
                         Collections.nCopies(65, "a:1"),
-                        "",
+                        Advice.of(""),
                         false));
         assertThat(messages)
                 .allSatisfy(m -> assertThatIllegalArgumentException()

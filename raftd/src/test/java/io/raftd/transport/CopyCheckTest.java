@@ -68,7 +68,9 @@ class CopyCheckTest {
             peer.connect(node.member());
             await().until(() -> peer.problems().toString().contains("n1 is a copy"));
             // It may also be a moved node, and the other process may run on its stale disk.
-            assertThat(node.links.refusal()).contains("the one that has the newer writes");
+            assertThat(node.links.refusal())
+                    .asString()
+                    .contains("the one that has the newer writes");
         }
     }
 

@@ -10,6 +10,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
+import io.raftd.text.LinkFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
@@ -39,7 +40,7 @@ public final class LinkEnds {
     }
 
     public void reset() {
-        caller.ended("the connection was closed");
+        caller.ended(LinkFailure.OTHER, "the connection was closed");
     }
 
     /** Returns the answer of the called node. */

@@ -11,6 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.text.Advice;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,7 +39,7 @@ class RejectHandlerTest {
                 new FrameDecoder(FrameLimits.PEER, new ByteBudget(1 << 20)),
                 new FrameEncoder(),
                 rejectHandler);
-        rejectHandler.refuse(channel, ErrorCode.INVALID, "no");
+        rejectHandler.refuse(channel, ErrorCode.INVALID, Advice.of("no"));
         ByteBuf sent = channel.readOutbound();
         assertThat(~sent.getInt(0)).isEqualTo(prefixOf(FrameKind.REFUSED));
         sent.release();

@@ -25,6 +25,7 @@ import io.raftd.security.NodeTls;
 import io.raftd.security.Passwords;
 import io.raftd.server.access.Authorizer;
 import io.raftd.server.access.PasswordLogins;
+import io.raftd.text.LinkProblem;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -305,7 +306,8 @@ final class TestNode implements AutoCloseable {
     }
 
     List<String> problems() {
-        return onLoop(() -> List.copyOf(links.problems().values()));
+        return onLoop(
+                () -> links.problems().values().stream().map(LinkProblem::cause).toList());
     }
 
     /** Injects a fault on the link to a peer. A null fault heals the link. */

@@ -6,6 +6,7 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.Advice;
 
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -36,7 +37,12 @@ public class RaftdException extends RuntimeException {
 
     static RaftdException of(ErrorCode code, String message) {
         return of(new Outcome(
-                code, message, Response.getDefaultInstance(), ByteString.EMPTY, List.of()));
+                code,
+                message,
+                Response.getDefaultInstance(),
+                ByteString.EMPTY,
+                List.of(),
+                Advice.of(message)));
     }
 
     /** Unwraps the failure of a future. */

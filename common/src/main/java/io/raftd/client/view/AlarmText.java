@@ -1,12 +1,12 @@
 package io.raftd.client.view;
 
 import io.raftd.names.AlarmCode;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
-import io.raftd.text.WireText;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case CERTIFICATE_EXPIRES -> "the certificate of " + id + expiry(node);
             case CERTIFICATE_UNUSABLE ->
                 id + " cannot use its new TLS files and keeps the old ones: "
-                        + WireText.problem(node.getTls().getProblem());
+                        + WireAdvice.problem(node.getTls()).summary();
             case ACCEPTS_PLAIN -> id + " accepts connections without TLS";
             case ACCEPTS_ANONYMOUS -> id + " gives full access to clients without a certificate";
             case CERTIFICATE_CONSTRAINT ->

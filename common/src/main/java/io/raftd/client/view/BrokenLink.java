@@ -1,7 +1,10 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.LinkFailure;
+import io.raftd.text.LinkProblem;
 import io.raftd.text.WireText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param misdirected whether {@code from} tries an address that {@code to} has left
  */
-public record BrokenLink(NodeView from, NodeView to, String cause, boolean misdirected) {
+public record BrokenLink(
+        NodeView from, NodeView to, String cause, boolean misdirected, LinkFailure kind) {
+    /** Creates a link whose kind of failure is read from the text of the cause. */
+    public BrokenLink(NodeView from, NodeView to, String cause, boolean misdirected) {
+        this(from, to, cause, misdirected, WireText.linkFailure(cause));
+    }
+
     /**
      * Returns null if {@code from} has the connection, or if either node did not answer or has not
      * joined yet.
@@ -29,25 +38,29 @@ public record BrokenLink(NodeView from, NodeView to, String cause, boolean misdi
                         from,
                         to,
                         link.getCause(),
-                        Endpoint.areApart(link.getAddress(), to.actualAddress()));
+                        Endpoint.areApart(link.getAddress(), to.actualAddress()),
+                        WireAdvice.kind(link));
             }
         }
-        String cause = own.getBrokenLinksCount() > 0 ? null : causeByName(own, other.getNode());
-        return cause == null
+        LinkProblem problem =
+                own.getBrokenLinksCount() > 0 ? null : problemByName(own, other.getNode());
+        return problem == null
                 ? null
                 : new BrokenLink(
-                        from, to, cause, Endpoint.areApart(to.address(), to.actualAddress()));
+                        from,
+                        to,
+                        problem.cause(),
+                        Endpoint.areApart(to.address(), to.actualAddress()),
+                        problem.kind());
     }
 
     /**
      * An older node gives only the id. If two members share it, one problem is that of the lost
      * disk.
      */
-    private static @Nullable String causeByName(Status node, String peer) {
-        List<String> causes = node.getProblemsList().stream()
-                .map(WireText::linkProblem)
+    private static @Nullable LinkProblem problemByName(Status node, String peer) {
+        List<LinkProblem> causes = WireAdvice.linkProblems(node).stream()
                 .filter(problem -> problem.peer().equals(peer))
-                .map(WireText.LinkProblem::cause)
                 .toList();
         long namesakes = Stream.concat(
                         node.getVotersList().stream(), node.getLearnersList().stream())

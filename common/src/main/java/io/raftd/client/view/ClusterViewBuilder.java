@@ -8,11 +8,13 @@ import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -186,15 +188,14 @@ final class ClusterViewBuilder {
                 .orElse(busy ? member.getNode() : null);
     }
 
-    /** A node lists the members to which it has no connection, each as "ID: cause". */
     private static boolean isConnected(Status node, MemberInfo member) {
         PeerStatus peer = peer(node, member);
         return !node.getLeader().isEmpty()
                 && (peer == null || peer.getRecentlyActive())
                 && Stream.concat(node.getVotersList().stream(), node.getLearnersList().stream())
                         .anyMatch(listed -> listed.getDisk().equals(member.getDisk()))
-                && node.getProblemsList().stream()
-                        .noneMatch(problem -> problem.startsWith(member.getNode() + ": "));
+                && WireAdvice.linkProblems(node).stream()
+                        .noneMatch(problem -> problem.peer().equals(member.getNode()));
     }
 
     private @Nullable Sighting sightingAt(MemberInfo member) {
@@ -245,19 +246,21 @@ final class ClusterViewBuilder {
             Sighting sighting = status == null
                     ? sightingAt(member)
                     : answers.get(new Replica(member.getNode(), member.getDisk()));
+            Advice error = status == null ? unreachableReason(member) : Advice.NONE;
             nodes.add(new NodeView(
                     member.getNode(),
                     member.getAddress(),
                     text(member.getDisk()),
                     membership,
                     status,
-                    status == null ? unreachableReason(member) : null,
+                    status == null ? error.toString() : null,
                     progress(member),
                     transfer(member, status),
                     status == null || sighting == null ? null : sighting.clockOffsetMs(),
                     sighting == null ? Contact.FAILED : sighting.contact(),
                     witness(member),
-                    status != null && sighting != null && isInPlace(member, status, sighting)));
+                    status != null && sighting != null && isInPlace(member, status, sighting),
+                    error));
         }
     }
 
@@ -325,12 +328,12 @@ final class ClusterViewBuilder {
     }
 
     /** Returns the reason why the member did not answer. */
-    private String unreachableReason(MemberInfo member) {
+    private Advice unreachableReason(MemberInfo member) {
         Sighting s = sightingAt(member);
         if (s == null) {
-            return "was not asked";
+            return Advice.of("was not asked");
         }
-        return s.status() == null ? String.valueOf(s.error()) : otherReplica(member, s.status());
+        return s.status() == null ? s.advice() : Advice.of(otherReplica(member, s.status()));
     }
 
     /** Explains that a different node or data directory answered at a member's address. */
@@ -379,18 +382,21 @@ final class ClusterViewBuilder {
         for (Sighting s : answers.values()) {
             Status status = s.status();
             if (status != null && !members.contains(status)) {
+                Advice problem = nonMemberProblem(status);
                 nodes.add(new NodeView(
                         status.getNode(),
                         status.getAddress(),
                         text(status.getDisk()),
                         Membership.NONE,
                         status,
-                        nonMemberProblem(status),
+                        problem.equals(Advice.NONE) ? null : problem.toString(),
                         null,
                         status.hasTransfer() ? transfer(status.getTransfer()) : null,
                         s.clockOffsetMs(),
                         s.contact(),
-                        null));
+                        null,
+                        false,
+                        problem));
             }
         }
         if (configuration.getVotersCount() == 0) {
@@ -407,17 +413,19 @@ final class ClusterViewBuilder {
                             null,
                             null,
                             s.contact(),
-                            null));
+                            null,
+                            false,
+                            s.advice()));
                 }
             }
         }
     }
 
-    private @Nullable String nonMemberProblem(Status status) {
+    private Advice nonMemberProblem(Status status) {
         if (!status.getHint().isEmpty()) {
-            return status.getHint();
+            return WireAdvice.hint(status);
         }
-        return isForeign(status) ? otherCluster(status) : null;
+        return isForeign(status) ? Advice.of(otherCluster(status)) : Advice.NONE;
     }
 
     private boolean isForeign(Status status) {

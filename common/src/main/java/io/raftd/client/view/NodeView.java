@@ -4,6 +4,8 @@ import io.raftd.client.Contact;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param witness a member that is connected to the node although this machine is not, or null. A
  *     member that {@link #isBusy} is its own witness if it has no other.
  * @param inPlace whether the node is known to answer at {@code address}, whatever it advertises
+ * @param advice the parts of {@code error}, or {@link Advice#NONE} if there is none
  */
 public record NodeView(
         @Nullable String id,
@@ -32,8 +35,39 @@ public record NodeView(
         @Nullable Long clockOffsetMs,
         Contact contact,
         @Nullable String witness,
-        boolean inPlace) {
+        boolean inPlace,
+        Advice advice) {
     private static final int SHOWN_DISK = 8;
+
+    /** Creates a view whose advice is read from the text of the error. */
+    public NodeView(
+            @Nullable String id,
+            String address,
+            @Nullable String diskId,
+            Membership membership,
+            @Nullable Status status,
+            @Nullable String error,
+            @Nullable Progress progress,
+            @Nullable Transfer transfer,
+            @Nullable Long clockOffsetMs,
+            Contact contact,
+            @Nullable String witness,
+            boolean inPlace) {
+        this(
+                id,
+                address,
+                diskId,
+                membership,
+                status,
+                error,
+                progress,
+                transfer,
+                clockOffsetMs,
+                contact,
+                witness,
+                inPlace,
+                error == null ? Advice.NONE : WireText.advice(error));
+    }
 
     /** Creates a view that takes the node's word for its address. */
     public NodeView(

@@ -11,7 +11,6 @@ import io.raftd.quorum.Fitness;
 import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
-import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -220,7 +219,7 @@ final class Reasons {
                     Code.UNREACHABLE,
                     node.id(),
                     node.name() + " is up, but too busy to give its status: "
-                            + WireText.cause(String.valueOf(node.error())));
+                            + node.advice().problem());
         } else if (node.witness() != null) {
             add(
                     Code.UNREACHABLE,
@@ -234,7 +233,8 @@ final class Reasons {
             add(
                     Code.UNREACHABLE,
                     node.id(),
-                    node.name() + " is unreachable: " + (denied ? error : WireText.cause(error)));
+                    node.name() + " is unreachable: "
+                            + (denied ? error : node.advice().problem()));
         } else if (status != null && node.isDamaged()) {
             add(Code.DAMAGED, node.id(), damaged(status));
         } else if (progress != null && !progress.reachable() && !uninvited) {

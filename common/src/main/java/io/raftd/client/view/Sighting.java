@@ -2,6 +2,8 @@ package io.raftd.client.view;
 
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,13 +11,31 @@ import org.jspecify.annotations.Nullable;
  * The result of sending a status request to one address: either a node's status or an error.
  *
  * @param clockOffsetMs the node's clock minus the local clock, or null if there is no status
+ * @param advice the parts of {@code error}, or {@link Advice#NONE} if there is none
  */
 public record Sighting(
         String address,
         @Nullable Status status,
         @Nullable String error,
         @Nullable Long clockOffsetMs,
-        Contact contact) {
+        Contact contact,
+        Advice advice) {
+    /** Creates a sighting whose advice is read from the text of the error. */
+    public Sighting(
+            String address,
+            @Nullable Status status,
+            @Nullable String error,
+            @Nullable Long clockOffsetMs,
+            Contact contact) {
+        this(
+                address,
+                status,
+                error,
+                clockOffsetMs,
+                contact,
+                error == null ? Advice.NONE : WireText.advice(error));
+    }
+
     /** Creates a sighting without details of the contact. */
     public Sighting(
             String address,
@@ -38,12 +58,16 @@ public record Sighting(
         return new Sighting(address, null, error, null);
     }
 
+    public static Sighting of(String address, Advice error) {
+        return new Sighting(address, null, error.toString(), null, Contact.FAILED, error);
+    }
+
     public Sighting with(Contact how) {
-        return new Sighting(address, status, error, clockOffsetMs, how);
+        return new Sighting(address, status, error, clockOffsetMs, how, advice);
     }
 
     public Sighting withoutClockOffset() {
-        return new Sighting(address, status, error, null, contact);
+        return new Sighting(address, status, error, null, contact, advice);
     }
 
     public Sighting withStatus(Status newer) {

@@ -72,15 +72,17 @@ public final class UpgradeAdvice {
             return outcome;
         }
         String names = Phrases.and(old);
+        Advice why = Advice.of(
+                names + " must be upgraded first: transactions, expiring keys,"
+                        + " locks and watches need a newer raftd on every node",
+                "upgrade raftd on " + names);
         return new Outcome(
                 ErrorCode.REFUSED,
-                Advice.join(
-                        names + " must be upgraded first: transactions, expiring keys,"
-                                + " locks and watches need a newer raftd on every node",
-                        "upgrade raftd on " + names),
+                why.toString(),
                 outcome.response(),
                 outcome.body(),
-                List.of());
+                List.of(),
+                why);
     }
 
     private static boolean mayNeedUpgrade(Outcome outcome) {

@@ -1,7 +1,9 @@
 package io.raftctl.dashboard.model;
 
+import io.raftd.client.Contact;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,7 +80,7 @@ public record NodeState(
         for (NodeState node : before) {
             boolean nameless = view.id() == null && node.view.address().equals(view.address());
             if (nameless) {
-                return node.silent(view.error());
+                return node.silent(Advice.of(view.error()));
             }
             if (key(view).equals(node.key())) {
                 return new NodeState(view, node.seenMs, node.heardMs);
@@ -95,27 +97,31 @@ public record NodeState(
     }
 
     private static List<NodeState> silent(List<NodeState> before, List<NodeView> found) {
-        Map<String, @Nullable String> errors = new HashMap<>();
-        found.forEach(view -> errors.put(view.address(), view.error()));
+        Map<String, Advice> errors = new HashMap<>();
+        found.forEach(view -> errors.put(view.address(), view.advice()));
         List<NodeState> nodes = new ArrayList<>();
         for (NodeState node : before) {
-            String error = errors.get(node.view.address());
-            nodes.add(node.silent(error == null ? "was not asked" : error));
+            Advice error = errors.getOrDefault(node.view.address(), Advice.NONE);
+            nodes.add(node.silent(error.equals(Advice.NONE) ? Advice.of("was not asked") : error));
         }
         return nodes;
     }
 
-    private NodeState silent(@Nullable String error) {
+    private NodeState silent(Advice error) {
         NodeView silent = new NodeView(
                 view.id(),
                 view.address(),
                 view.diskId(),
                 view.membership(),
                 null,
-                error,
+                error.toString(),
                 null,
                 null,
-                null);
+                null,
+                Contact.FAILED,
+                null,
+                false,
+                error);
         return new NodeState(silent, seenMs, heardMs);
     }
 }

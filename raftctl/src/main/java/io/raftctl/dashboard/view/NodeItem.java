@@ -15,9 +15,10 @@ import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.names.NodeRole;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.LinkProblem;
 import io.raftd.text.Phrases;
-import io.raftd.text.WireText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -252,8 +253,10 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
      */
     @Nullable
     String problemWith(String peer) {
-        return problems().stream()
-                .filter(line -> WireText.linkProblem(line).peer().equals(peer))
+        return Stream.ofNullable(nodeState.status())
+                .flatMap(status -> WireAdvice.linkProblems(status).stream())
+                .filter(problem -> problem.peer().equals(peer))
+                .map(LinkProblem::toString)
                 .findFirst()
                 .orElse(null);
     }

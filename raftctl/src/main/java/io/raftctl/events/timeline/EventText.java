@@ -222,7 +222,8 @@ public final class EventText {
                 + (Objects.equals(e.number("count"), 1L)
                         ? ""
                         : " (" + field(e, "count") + " times)")
-                + WireText.problem(optional(": ", e, "reason"));
+                // Up to 1.3.0, the reason also had the advice for the caller.
+                + WireText.advice(optional(": ", e, "reason")).summary();
     }
 
     private static String silence(NodeEvent e) {

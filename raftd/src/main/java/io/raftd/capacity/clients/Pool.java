@@ -4,7 +4,9 @@ import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
 import io.raftd.security.Rights;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import io.raftd.tls.AccessRole;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -338,12 +340,13 @@ public final class Pool {
         }
 
         /** Says why {@link #take} has just failed. */
-        public String refusal() {
+        public Advice refusal() {
             Client client = clients.get(who);
-            return "too many " + name + ": " + amount(used) + " of " + amount(limit())
-                    + " are in use"
-                    + (client == null ? "" : ", " + amount(client.used) + " by " + who)
-                    + "; next: raftctl doctor";
+            return Advice.of(
+                    "too many " + name + ": " + amount(used) + " of " + amount(limit())
+                            + " are in use"
+                            + (client == null ? "" : ", " + amount(client.used) + " by " + who),
+                    Step.run("doctor"));
         }
     }
 }

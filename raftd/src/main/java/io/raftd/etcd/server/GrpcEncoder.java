@@ -12,6 +12,7 @@ import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.SharedElements;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -56,8 +57,9 @@ final class GrpcEncoder implements PieceEncoder {
             if (bytes > Integer.MAX_VALUE) {
                 throw new GrpcException(
                         RpcCode.RESOURCE_EXHAUSTED,
-                        "raftd: the answer has " + bytes + " bytes, and gRPC allows 2 GiB;"
-                                + " next: read the keys in pages, with a limit");
+                        Advice.join(
+                                "raftd: the answer has " + bytes + " bytes, and gRPC allows 2 GiB",
+                                "read the keys in pages, with a limit"));
             }
             writing = true;
             pass = new MessagePass(message, new Writing());

@@ -22,6 +22,7 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.rpc.SharedElements;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -241,7 +242,7 @@ abstract class IncomingCall implements RpcCall {
         if (open && (bytes == 0 || memory.take(bytes))) {
             reserved += bytes;
         } else {
-            abort(RpcStatus.BUSY.because(memory.refusal()));
+            abort(RpcStatus.BUSY.because(memory.refusal().toString()));
         }
         return open;
     }
@@ -334,9 +335,11 @@ abstract class IncomingCall implements RpcCall {
     private static RpcStatus tooSlow(long limitNanos, String condition) {
         return new RpcStatus(
                 RpcCode.UNAVAILABLE,
-                "raftd: the request arrives too slowly: under " + (PROGRESS_BYTES >> 10)
-                        + " KiB in " + TimeUnit.NANOSECONDS.toSeconds(limitNanos) + " s" + condition
-                        + "; next: send it again");
+                Advice.join(
+                        "raftd: the request arrives too slowly: under " + (PROGRESS_BYTES >> 10)
+                                + " KiB in " + TimeUnit.NANOSECONDS.toSeconds(limitNanos) + " s"
+                                + condition,
+                        "send it again"));
     }
 
     /** Ends the call on behalf of the transport, and tells the service. */

@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBufInputStream;
 import io.raftd.capacity.clients.RequestFields;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.math.BigDecimal;
@@ -43,8 +44,9 @@ final class JsonCodec {
         } catch (IllegalStateException | IllegalArgumentException | ArithmeticException e) {
             throw new GrpcException(
                     RpcCode.INVALID_ARGUMENT,
-                    "invalid value at " + path(in)
-                            + "; next: check the field's type, and give bytes in base64");
+                    Advice.join(
+                            "invalid value at " + path(in),
+                            "check the field's type, and give bytes in base64"));
         }
     }
 

@@ -11,6 +11,7 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.Page;
+import io.raftd.text.Advice;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,8 @@ final class JsonRouter {
             call.page(
                     HttpResponseStatus.FORBIDDEN,
                     JsonCall.TEXT,
-                    "raftd refuses requests from web pages; next: remove the Origin header\n");
+                    Advice.join("raftd refuses requests from web pages", "remove the Origin header")
+                            + "\n");
         } else if (path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX)) {
             callMethod(call, request, path.replace(OLD_PREFIX, PREFIX));
         } else if (!path.equals("/version") && !MonitoringPages.paths().contains(path)) {

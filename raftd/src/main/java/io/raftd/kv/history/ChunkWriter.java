@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.files.FileProblem;
 import io.raftd.node.port.HistoryFiles.Share;
 import io.raftd.node.port.Worker;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -199,8 +200,10 @@ final class ChunkWriter {
     private void finish(@Nullable IOException failure) {
         if (failure != null && !failing) {
             space.warnings()
-                    .accept("cannot write the history: " + FileProblem.reason(failure)
-                            + "; it may become shorter; next: check the disk and its free space");
+                    .accept(Advice.join(
+                            "cannot write the history: " + FileProblem.reason(failure)
+                                    + "; it may become shorter",
+                            "check the disk and its free space"));
         }
         failing = failure != null;
         busy = false;

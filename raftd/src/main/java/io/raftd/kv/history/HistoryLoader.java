@@ -6,6 +6,7 @@ import io.raftd.kv.tree.KeyTree;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
 import io.raftd.node.port.HistoryFiles;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -141,8 +142,10 @@ public final class HistoryLoader {
             index = HistoryIndex.read(space.files(), snapshot, digest, keys, spare);
         } catch (IOException e) {
             space.warnings()
-                    .accept("cannot read the index of the history: " + FileProblem.reason(e)
-                            + "; this start takes longer; next: check the disk");
+                    .accept(Advice.join(
+                            "cannot read the index of the history: " + FileProblem.reason(e)
+                                    + "; this start takes longer",
+                            "check the disk"));
             // The failed read may have linked some keys already. Undo that, because the scan that
             // follows skips the keys that have a position.
             for (TreeCursor at = keys.cursor(); at.isValid(); at.next()) {
@@ -205,8 +208,8 @@ public final class HistoryLoader {
             return space.files().rewind(index);
         } catch (IOException e) {
             space.warnings()
-                    .accept("cannot open the history: " + FileProblem.reason(e)
-                            + "; next: check the disk");
+                    .accept(Advice.join(
+                            "cannot open the history: " + FileProblem.reason(e), "check the disk"));
             return HistoryFiles.Extent.NONE;
         }
     }

@@ -6,6 +6,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.KeyTree;
 import io.raftd.node.port.HistoryFiles;
 import io.raftd.node.port.MissingChanges;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.util.List;
 
@@ -196,8 +197,8 @@ public final class HistorySnapshot implements AutoCloseable {
     private void warn(String what, IOException cause, String effect) {
         log.space
                 .warnings()
-                .accept(what + ": " + FileProblem.reason(cause) + "; " + effect
-                        + "; next: check the disk");
+                .accept(Advice.join(
+                        what + ": " + FileProblem.reason(cause) + "; " + effect, "check the disk"));
     }
 
     @Override

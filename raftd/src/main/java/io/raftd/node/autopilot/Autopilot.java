@@ -14,6 +14,8 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -133,23 +135,28 @@ public final class Autopilot {
                 .toList();
     }
 
-    private String status(Member applicant) {
+    private Advice status(Member applicant) {
+        Step askDoctor = Step.run("doctor");
         if (!leads()) {
             return raft.leader() == null
-                    ? "the autopilot waits for the cluster to have a leader; next: raftctl doctor"
-                    : "";
+                    ? Advice.of("the autopilot waits for the cluster to have a leader", askDoctor)
+                    : Advice.NONE;
         }
         if (!on) {
-            return self.replica().node() + " leads without --autopilot; next: raftctl doctor";
+            return Advice.of(self.replica().node() + " leads without --autopilot", askDoctor);
         }
         return tasks.stream()
                 .filter(task -> task.node().equals(applicant))
-                .map(task -> "the autopilot "
-                        + task.state()
-                                .describe(task.action(), applicant.replica().node(), task.reason())
-                        + (task.state().isUnderWay() ? "" : "; next: raftctl doctor"))
+                .map(task -> new Advice(
+                        "the autopilot "
+                                + task.state()
+                                        .describe(
+                                                task.action(),
+                                                applicant.replica().node(),
+                                                task.reason()),
+                        task.state().isUnderWay() ? List.of() : List.of(askDoctor)))
                 .findFirst()
-                .orElse("");
+                .orElse(Advice.NONE);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Transport;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -134,13 +135,14 @@ public final class Discovery {
      * Returns a message for the operator about the state of this node's application, preferably the
      * leader's. Returns null if no member has sent one.
      */
-    public @Nullable String status() {
+    public @Nullable Advice status() {
         if (clusters().size() > 1) {
-            return "the clusters " + Phrases.and(clusters())
-                    + " both answer; next: stop one, or list the addresses of only one";
+            return Advice.of(
+                    "the clusters " + Phrases.and(clusters()) + " both answer",
+                    "stop one, or list the addresses of only one");
         }
         return referrals.values().stream()
-                .filter(r -> !r.status().isEmpty())
+                .filter(r -> !r.status().equals(Advice.NONE))
                 .max((a, b) -> Boolean.compare(a.leads(), b.leads()))
                 .map(Referral::status)
                 .orElse(null);

@@ -2,6 +2,7 @@ package io.raftd.node.port;
 
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public sealed interface BootstrapMessage {
      * A member's answer to an {@link Application}.
      *
      * @param addresses where the applicant may find other members, the leader first
-     * @param status what the autopilot does for the applicant or why it waits, or ""
+     * @param status what the autopilot does for the applicant or why it waits, or nothing
      * @param rebuild whether the applicant may set its damaged files aside
      */
     record Referral(
@@ -100,7 +101,7 @@ public sealed interface BootstrapMessage {
             ReplicaId to,
             boolean leads,
             List<String> addresses,
-            String status,
+            Advice status,
             boolean rebuild)
             implements OfAutopilot {
         public static final int MAX_ADDRESSES = 64;

@@ -1,6 +1,8 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Member;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,10 +12,30 @@ import org.jspecify.annotations.Nullable;
  * @param leader the node to try instead, or null if unknown
  */
 public record Refusal(
-        Reason reason, String message, @Nullable Member leader) {
+        Reason reason, Advice advice, @Nullable Member leader) {
+    /** Creates a refusal without steps. */
+    public Refusal(Reason reason, String problem, @Nullable Member leader) {
+        this(reason, Advice.of(problem), leader);
+    }
+
     /** Creates a refusal that names no leader. */
-    public Refusal(Reason reason, String message) {
-        this(reason, message, null);
+    public Refusal(Reason reason, Advice advice) {
+        this(reason, advice, null);
+    }
+
+    /** Creates a refusal that names no leader and has no steps. */
+    public Refusal(Reason reason, String problem) {
+        this(reason, Advice.of(problem));
+    }
+
+    /** Creates a refusal with one step. */
+    public Refusal(Reason reason, String problem, Step next) {
+        this(reason, Advice.of(problem, next));
+    }
+
+    /** Returns the advice as one line. */
+    public String message() {
+        return advice.toString();
     }
 
     /**

@@ -12,6 +12,7 @@ import io.raftd.security.Logins;
 import io.raftd.security.Passwords;
 import io.raftd.security.Passwords.Verdict;
 import io.raftd.security.Tokens;
+import io.raftd.text.Advice;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -83,13 +84,13 @@ public record PasswordLogins(Authorizer authorizer, Passwords passwords, Duratio
      * Returns the message for a refused login. It depends only on what the caller has sent, and so
      * reveals nothing about the user.
      */
-    private static String wrongLogin(String password) {
+    private static Advice wrongLogin(String password) {
         String space = password.matches("(?s).*[\\h\\v]")
                 ? ", and note that the password ends in a space or a line break"
                 : password.matches("(?s)\\h.*")
                         ? ", and note that the password starts with a space"
                         : "";
-        return "the user name or the password is wrong; next: check both" + space;
+        return Advice.of("the user name or the password is wrong", "check both" + space);
     }
 
     @Override

@@ -129,10 +129,10 @@ public final class ArchiveRequests {
         }
     }
 
-    private static String reason(Exception e) {
-        return e instanceof IOException io
-                ? FileProblem.reason(io)
-                : String.valueOf(e.getMessage());
+    private static Advice reason(Exception e) {
+        return e instanceof StorageFailure failure
+                ? failure.advice()
+                : Advice.of(FileProblem.reason((IOException) e));
     }
 
     private ClientResponse snapshot(SnapshotRead read) throws IOException {

@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.server.admin.FaultInjection.Faults;
 import io.raftd.server.admin.FaultInjection.Link;
 import io.raftd.server.call.ClientResponse;
+import io.raftd.text.Advice;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,9 @@ public final class FaultRequests {
         if (injection == null) {
             return ClientResponse.failed(
                     ErrorCode.REFUSED,
-                    "fault injection is off on " + self
-                            + "; next: start it with --enable-fault-injection");
+                    Advice.of(
+                            "fault injection is off on " + self,
+                            "start it with --enable-fault-injection"));
         }
         injection.put(faults(wire, self));
         return ClientResponse.of(Response.newBuilder());

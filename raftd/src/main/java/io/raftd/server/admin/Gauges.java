@@ -8,6 +8,7 @@ import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.LinkProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -67,7 +68,7 @@ public interface Gauges {
     /**
      * Returns each peer that this node cannot reach, at the address that it tries, with the reason.
      */
-    Map<Member, String> problems();
+    Map<Member, LinkProblem> problems();
 
     /**
      * Returns the peers whose announced address differs from their address in the cluster's

@@ -24,6 +24,8 @@ import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -59,10 +61,14 @@ public final class MembershipRequests {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));
         String address = address(wire.getAddress());
         ReplicaId leader = now.leader();
-        String refusal = leader == null
-                ? addresses.moved(replica, address)
-                : leader.node() + " leads; next: raftctl member update " + replica.node() + " "
-                        + address;
+        if (leader != null) {
+            return ClientResponse.failed(
+                    ErrorCode.REFUSED,
+                    Advice.of(
+                            leader.node() + " leads",
+                            Step.run("member", "update", replica.node(), address)));
+        }
+        String refusal = addresses.moved(replica, address);
         return refusal == null
                 ? ClientResponse.of(Response.newBuilder())
                 : ClientResponse.failed(ErrorCode.REFUSED, refusal);
@@ -99,9 +105,7 @@ public final class MembershipRequests {
                 new MembershipChange.SetLease(
                         wire.getSetLease().hasLease() ? lease(wire.getSetLease()) : null);
             case RAISE_LEVEL -> new MembershipChange.RaiseLevel(wire.getRaiseLevel());
-            case CHANGE_NOT_SET ->
-                throw new IllegalArgumentException(
-                        "this raftd does not support that member change; next: upgrade raftd");
+            case CHANGE_NOT_SET -> throw ClientResponse.unsupported("member change");
         };
     }
 

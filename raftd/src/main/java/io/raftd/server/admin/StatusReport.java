@@ -14,6 +14,7 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Response;
@@ -27,6 +28,8 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -209,9 +212,9 @@ public final class StatusReport {
             status.addAlarms(AlarmCode.SNAPSHOT_DAMAGED.word())
                     .setSnapshotDamage(now.snapshots().damage());
         }
-        String hint = hint(now);
+        Advice hint = hint(now);
         if (hint != null) {
-            status.setHint(hint);
+            status.setHint(hint.toString()).setHintAdvice(WireAdvice.encode(hint));
         }
     }
 
@@ -249,7 +252,7 @@ public final class StatusReport {
     }
 
     /** Returns the next step for the operator, or null if no action is needed. */
-    public static @Nullable String hint(NodeStatus now) {
+    public static @Nullable Advice hint(NodeStatus now) {
         Configuration c = now.membership().configuration();
         Member entry = c == null ? null : c.member(now.self());
         if (now.alarms().hint() != null || entry == null) {
@@ -258,10 +261,14 @@ public final class StatusReport {
         boolean apart = Endpoint.areApart(entry.address(), now.address());
         String node = now.self().node();
         return apart
-                ? "the cluster has " + node + " at " + entry.address() + ", but it is at "
-                        + now.address() + "; next: "
-                        + (now.lifecycle().autopilot() ? "wait for the autopilot, or run: " : "")
-                        + "raftctl member update " + node + " " + now.address()
+                ? Advice.of(
+                        "the cluster has " + node + " at " + entry.address() + ", but it is at "
+                                + now.address(),
+                        Step.of(
+                                        now.lifecycle().autopilot()
+                                                ? "wait for the autopilot, or run:"
+                                                : "")
+                                .command("member", "update", node, now.address()))
                 : null;
     }
 
@@ -395,11 +402,13 @@ public final class StatusReport {
                 .addAllJoin(gauges.joinAddresses())
                 .addAllJoiners(gauges.joiners());
         gauges.problems()
-                .forEach((peer, cause) -> status.addProblems(peer.replica().node() + ": " + cause)
+                .forEach((peer, problem) -> status.addProblems(problem.toString())
                         .addBrokenLinksBuilder()
                         .setDisk(Uuids.bytes(peer.replica().disk()))
                         .setAddress(peer.address())
-                        .setCause(cause)
+                        .setNode(problem.peer())
+                        .setKind(WireAdvice.encode(problem.kind()))
+                        .setCause(problem.cause())
                         .setDownMs(gauges.downMs(peer.replica())));
         housekeeping.backups().describe(status);
         DiskReport.of(gauges)

@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.server.access.Authorizer;
+import io.raftd.text.Advice;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class ClientRequest<T> implements Reply<T> {
     }
 
     public static final Refusal STOPPED =
-            new Refusal(Refusal.Reason.BUSY, "the node has stopped; nothing changed");
+            new Refusal(Refusal.Reason.BUSY, Advice.of("the node has stopped").withoutEffect());
 
     /** How often within its timeout a patient request is checked for progress. */
     private static final int CHECKS = 4;

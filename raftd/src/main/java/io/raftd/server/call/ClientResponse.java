@@ -16,6 +16,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
@@ -24,6 +25,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.security.Denial;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -79,12 +81,41 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
      * Returns an error response. For a code above {@link #KNOWN_TO_ALL}, the response says FAILED
      * and carries the real code in a separate field. Older clients ignore that field.
      */
-    public static ClientResponse failed(ErrorCode code, String message) {
-        Response.Builder header = Response.newBuilder().setMessage(message);
+    public static ClientResponse failed(ErrorCode code, Advice why) {
+        Response.Builder header = WireAdvice.response(why);
         return of(
                 code.compareTo(KNOWN_TO_ALL) <= 0
                         ? header.setCode(code.number())
                         : header.setCode(ErrorCode.FAILED.number()).setPreciseCode(code.number()));
+    }
+
+    /** Returns an error response without steps. */
+    public static ClientResponse failed(ErrorCode code, String problem) {
+        return failed(code, Advice.of(problem));
+    }
+
+    /** Returns the response to a request that could not be decoded. */
+    public static ClientResponse invalid(IllegalArgumentException why) {
+        return failed(
+                ErrorCode.INVALID,
+                why instanceof Unsupported known
+                        ? known.advice
+                        : Advice.of(String.valueOf(why.getMessage())));
+    }
+
+    /** Returns the exception for something in a newer client's request that this release lacks. */
+    public static IllegalArgumentException unsupported(String what) {
+        return new Unsupported(
+                Advice.of("this raftd does not support that " + what, "upgrade raftd"));
+    }
+
+    private static final class Unsupported extends IllegalArgumentException {
+        private final Advice advice;
+
+        Unsupported(Advice advice) {
+            super(advice.toString());
+            this.advice = advice;
+        }
     }
 
     /**
@@ -128,7 +159,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
     }
 
     public static ClientResponse refused(Refusal refusal) {
-        ClientResponse answer = failed(code(refusal.reason()), refusal.message());
+        ClientResponse answer = failed(code(refusal.reason()), refusal.advice());
         Member leader = refusal.leader();
         if (leader != null) {
             answer.header.setLeader(member(leader, true));
@@ -215,8 +246,9 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             case NO_STAGING ->
                 failed(
                         ErrorCode.NOT_FOUND,
-                        "the restore was aborted or replaced by another one;"
-                                + " next: run the restore again");
+                        Advice.of(
+                                "the restore was aborted or replaced by another one",
+                                "run the restore again"));
             case OUT_OF_SEQUENCE ->
                 failed(ErrorCode.INVALID, "a batch of the restore is out of sequence");
             case OUT_OF_ORDER ->
@@ -229,8 +261,9 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             case INCOMPLETE ->
                 failed(
                         ErrorCode.FAILED,
-                        "the data of the restore is incomplete or damaged;"
-                                + " next: run the restore again");
+                        Advice.of(
+                                "the data of the restore is incomplete or damaged",
+                                "run the restore again"));
         };
     }
 

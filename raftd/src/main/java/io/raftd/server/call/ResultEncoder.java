@@ -10,13 +10,16 @@ import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.List;
 
 /**
@@ -133,7 +136,7 @@ public final class ResultEncoder {
                 rejected(
                         ErrorCode.COMPARE_FAILED,
                         Rejection.Cause.LOCK_LOST,
-                        "the lock is no longer held; nothing changed");
+                        Advice.of("the lock is no longer held").withoutEffect());
             case FOREIGN_LEASE ->
                 rejected(
                         ErrorCode.DENIED,
@@ -141,10 +144,10 @@ public final class ResultEncoder {
                         "the lease belongs to keys that this client may not write");
             case USER_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the user exists already");
             case USER_NOT_FOUND ->
-                like(declined, ErrorCode.NOT_FOUND, "no such user; next: raftctl user list");
+                like(declined, ErrorCode.NOT_FOUND, "no such user", Step.run("user", "list"));
             case ROLE_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the role exists already");
             case ROLE_NOT_FOUND ->
-                like(declined, ErrorCode.NOT_FOUND, "no such role; next: raftctl role list");
+                like(declined, ErrorCode.NOT_FOUND, "no such role", Step.run("role", "list"));
             case ROLE_NOT_GRANTED ->
                 like(declined, ErrorCode.NOT_FOUND, "the user does not have that role");
             case PERMISSION_NOT_GRANTED ->
@@ -156,12 +159,14 @@ public final class ResultEncoder {
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "authentication needs the user root; next: raftctl user add root");
+                        "authentication needs the user root",
+                        Step.run("user", "add", "root"));
             case NO_ROOT_ROLE ->
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "root needs the role root; next: raftctl user grant-role root root");
+                        "root needs the role root",
+                        Step.run("user", "grant-role", "root", "root"));
             case ROOT_IS_NEEDED ->
                 like(
                         declined,
@@ -171,8 +176,8 @@ public final class ResultEncoder {
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "the users and roles would exceed " + Phrases.size(Accounts.MAX_BYTES)
-                                + "; next: delete some");
+                        "the users and roles would exceed " + Phrases.size(Accounts.MAX_BYTES),
+                        Step.of("delete some"));
             case WRITTEN_TO ->
                 like(declined, ErrorCode.COMPARE_FAILED, "a client has written to the cluster");
             case OUTSIDE_PREFIX ->
@@ -186,14 +191,21 @@ public final class ResultEncoder {
     }
 
     /** For a cause that has the same name on the wire. */
-    private static Response.Builder like(Declined declined, ErrorCode code, String message) {
-        return rejected(code, Rejection.Cause.valueOf(declined.cause().name()), message);
+    private static Response.Builder like(
+            Declined declined, ErrorCode code, String problem, Step... next) {
+        return rejected(
+                code,
+                Rejection.Cause.valueOf(declined.cause().name()),
+                new Advice(problem, List.of(next)));
     }
 
-    public static Response.Builder rejected(ErrorCode code, Rejection.Cause cause, String message) {
-        return Response.newBuilder()
+    public static Response.Builder rejected(ErrorCode code, Rejection.Cause cause, String problem) {
+        return rejected(code, cause, Advice.of(problem));
+    }
+
+    public static Response.Builder rejected(ErrorCode code, Rejection.Cause cause, Advice why) {
+        return WireAdvice.response(why)
                 .setCode(code.number())
-                .setMessage(message)
                 .setRejection(Rejection.newBuilder().setCause(cause));
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.server.events;
 
 import io.raftd.names.EventType;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class DiskWarnings {
     /** Reports what has changed since the last call. */
     public void observe(boolean full, @Nullable String snapshotProblem) {
         if (snapshotProblem != null && !snapshotFailed) {
-            log.warn("{}; next: check the disk, then: raftctl doctor", snapshotProblem);
+            log.warn(Advice.join(snapshotProblem, "check the disk, then: raftctl doctor"));
             recordFault("snapshot", snapshotProblem);
         } else if (snapshotFailed && snapshotProblem == null) {
             log.info("snapshots succeed again");
@@ -39,7 +40,7 @@ public final class DiskWarnings {
         }
         snapshotFailed = snapshotProblem != null;
         if (full && !wasFull) {
-            log.warn("no disk space left for new entries; next: free some space");
+            log.warn(Advice.join("no disk space left for new entries", "free some space"));
             recordFault("no_space", "no disk space left for new entries");
         } else if (wasFull && !full) {
             log.info("the disk has space for new entries again");
@@ -51,7 +52,7 @@ public final class DiskWarnings {
     /** Reports the text of the alarm for a damaged snapshot, if it is new. */
     public void observeDamage(String damage) {
         if (!damage.isEmpty() && !damage.equals(lastDamage)) {
-            log.warn("the snapshot was damaged: {}; next: check the disk", damage);
+            log.warn(Advice.join("the snapshot was damaged: " + damage, "check the disk"));
             recordFault("snapshot_damaged", damage);
         }
         lastDamage = damage;
@@ -68,7 +69,7 @@ public final class DiskWarnings {
     public void observeStall(long stalledMs) {
         if (stalledMs > 0 && !wasStalled) {
             String problem = "the disk has not finished a write in " + Phrases.duration(stalledMs);
-            log.warn("{}; next: check the disk", problem);
+            log.warn(Advice.join(problem, "check the disk"));
             recordFault("stalled", problem);
         } else if (stalledMs == 0 && wasStalled) {
             log.info("the disk answers again");

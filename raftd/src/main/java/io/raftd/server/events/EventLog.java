@@ -4,6 +4,7 @@ import io.raftd.names.AutopilotAction;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.HandoverCause;
+import io.raftd.text.Advice;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -64,9 +65,10 @@ public final class EventLog implements Consumer<Event> {
         } else if (event instanceof Event.Diverged e) {
             line.addKeyValue("other", e.other())
                     .addKeyValue("index", e.index())
-                    .log("this node and another have different histories;"
-                            + " a data directory may have been restored from a copy;"
-                            + " next: raftctl doctor");
+                    .log(Advice.join(
+                            "this node and another have different histories;"
+                                    + " a data directory may have been restored from a copy",
+                            "raftctl doctor"));
         } else if (event instanceof Event.Rebuilt e) {
             line.addKeyValue("index", e.index()).log("the log is rebuilt: this node votes again");
         } else if (event instanceof Event.AutopilotActed e) {

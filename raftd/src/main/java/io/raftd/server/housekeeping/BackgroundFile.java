@@ -2,6 +2,7 @@ package io.raftd.server.housekeeping;
 
 import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -45,10 +46,9 @@ final class BackgroundFile {
         try {
             AtomicFile.replace(path, Objects.requireNonNull(text), permissions, false);
         } catch (IOException e) {
-            log.warn(
-                    "cannot write {}: {}; next: check the directory's permissions and free space",
-                    path,
-                    FileProblem.reason(e));
+            log.warn(Advice.join(
+                    "cannot write " + path + ": " + FileProblem.reason(e),
+                    "check the directory's permissions and free space"));
         }
     }
 }

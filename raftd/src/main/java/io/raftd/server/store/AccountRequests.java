@@ -113,8 +113,7 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
             try {
                 calls.propose(arrival, request, change.withSecret(hash.getBytes(UTF_8)));
             } catch (IllegalArgumentException e) {
-                arrival.answer(
-                        ClientResponse.failed(ErrorCode.INVALID, String.valueOf(e.getMessage())));
+                arrival.answer(ClientResponse.invalid(e));
             }
         });
     }
@@ -127,7 +126,7 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
     private static AccountChange command(AuthChange wire) {
         if (wire.getAction() == AuthChange.Action.UNSPECIFIED
                 || wire.getAction() == AuthChange.Action.UNRECOGNIZED) {
-            throw TxnDecoder.unsupported("request");
+            throw ClientResponse.unsupported("request");
         }
         if (wire.getAction() == AuthChange.Action.ENABLE) {
             return AccountChange.enable(Tokens.newKey());
@@ -178,7 +177,7 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
 
     private static Permission permission(KeyPermission wire) {
         if (wire.getType() == KeyPermission.Type.UNRECOGNIZED) {
-            throw TxnDecoder.unsupported("permission");
+            throw ClientResponse.unsupported("permission");
         }
         return new Permission(
                 Permission.Type.valueOf(wire.getType().name()), Txns.range(wire.getKeys()));

@@ -29,6 +29,7 @@ import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.ResultEncoder;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -72,8 +73,8 @@ public record MvccRequests(
             reject(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
-                    "the transaction would visit the keys of the store more than four times over;"
-                            + " next: use fewer or narrower ranges, or split the transaction");
+                    "the transaction would visit the keys of the store more than four times over",
+                    "use fewer or narrower ranges, or split the transaction");
         } else {
             byte[] prefix = prefix(arrival, request.getTxn().getPrefix());
             String user = limitedUser(arrival, request);
@@ -154,9 +155,10 @@ public record MvccRequests(
         return false;
     }
 
-    private static void reject(Arrival arrival, Rejection.Cause cause, String message) {
-        arrival.answer(
-                ClientResponse.of(ResultEncoder.rejected(ErrorCode.INVALID, cause, message)));
+    private static void reject(
+            Arrival arrival, Rejection.Cause cause, String problem, String... next) {
+        arrival.answer(ClientResponse.of(
+                ResultEncoder.rejected(ErrorCode.INVALID, cause, Advice.of(problem, next))));
     }
 
     public void lease(Arrival arrival, Request request) {
@@ -167,7 +169,7 @@ public record MvccRequests(
             case REVOKE -> revoke(arrival, request, prefix);
             case RENEW -> renew(arrival, request, prefix);
             case READ -> readLeases(arrival, op.getRead(), prefix);
-            case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
+            case KIND_NOT_SET -> throw ClientResponse.unsupported("request");
         }
     }
 
@@ -251,7 +253,7 @@ public record MvccRequests(
                 arrival.answer(
                         arrival.connection().watches().cancel(op.getCancel().getRequest()));
             case COMPACT -> compact(arrival, request, op.getCompact().getRevision());
-            case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
+            case KIND_NOT_SET -> throw ClientResponse.unsupported("request");
         }
     }
 

@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.events.EventJournal;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,9 +89,7 @@ public final class RestoreRequests {
                                 : null);
             case ADVANCE -> new MvccCommand.Advance(wire.getAdvance().getRevision());
             case ABORT -> new RestoreStep.Abort(id);
-            case CHECK_IMPORT, STEP_NOT_SET ->
-                throw new IllegalArgumentException(
-                        "this raftd does not support that restore step; next: upgrade raftd");
+            case CHECK_IMPORT, STEP_NOT_SET -> throw ClientResponse.unsupported("restore step");
         };
     }
 
@@ -100,16 +99,18 @@ public final class RestoreRequests {
      * run before the restore enters the Raft log, because a node cannot refuse to apply an entry
      * once it is committed.
      */
-    public static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
+    public static @Nullable Advice excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         long bytes = (wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin()).getBytes();
         long room = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
         if (bytes <= room) {
             return null;
         }
         long heapMiB = (MemoryPlan.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
-        return "the restore needs " + Phrases.size(bytes) + " of memory, but only "
-                + Phrases.size(room) + " is free; next: restart all nodes with RAFTD_JAVA_OPTS=-Xmx"
-                + heapMiB + "m; raise --max-state too, if it is set";
+        return Advice.of(
+                "the restore needs " + Phrases.size(bytes) + " of memory, but only "
+                        + Phrases.size(room) + " is free",
+                "restart all nodes with RAFTD_JAVA_OPTS=-Xmx" + heapMiB + "m",
+                "raise --max-state too, if it is set");
     }
 
     /**

@@ -29,7 +29,9 @@ import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
 import io.raftd.server.events.EventJournal;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -134,7 +136,7 @@ public record StoreCalls(
     private static ClientResponse needsLevel(int level) {
         return ClientResponse.failed(
                 ErrorCode.REFUSED,
-                "this needs feature level " + level + "; next: raftctl feature-level raise");
+                Advice.of("this needs feature level " + level, Step.run("feature-level", "raise")));
     }
 
     /**

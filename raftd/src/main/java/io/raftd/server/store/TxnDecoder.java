@@ -9,6 +9,7 @@ import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Txn;
+import io.raftd.server.call.ClientResponse;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -58,14 +59,14 @@ public final class TxnDecoder {
             case MOD_REVISION -> Comparison.Target.MOD_REVISION;
             case VALUE -> Comparison.Target.VALUE;
             case LEASE -> Comparison.Target.LEASE;
-            case UNRECOGNIZED -> throw unsupported("comparison");
+            case UNRECOGNIZED -> throw ClientResponse.unsupported("comparison");
         };
         Comparison.Relation relation = switch (wire.getRelation()) {
             case EQUAL -> Comparison.Relation.EQUAL;
             case GREATER -> Comparison.Relation.GREATER;
             case LESS -> Comparison.Relation.LESS;
             case NOT_EQUAL -> Comparison.Relation.NOT_EQUAL;
-            case UNRECOGNIZED -> throw unsupported("comparison");
+            case UNRECOGNIZED -> throw ClientResponse.unsupported("comparison");
         };
         return new Comparison(
                 range(wire.getKeys()),
@@ -87,7 +88,7 @@ public final class TxnDecoder {
                                     range(op.getDelete().getKeys()),
                                     op.getDelete().getPrevious());
                         case TXN -> transaction(op.getTxn());
-                        case KIND_NOT_SET -> throw unsupported("operation");
+                        case KIND_NOT_SET -> throw ClientResponse.unsupported("operation");
                     });
         }
         return branch;
@@ -98,7 +99,7 @@ public final class TxnDecoder {
             case FULL -> Detail.FULL;
             case KEYS -> Detail.KEYS;
             case NONE -> Detail.NONE;
-            case UNRECOGNIZED -> throw unsupported("read");
+            case UNRECOGNIZED -> throw ClientResponse.unsupported("read");
         };
         return new TransactionOp.Range(
                 range(wire.getKeys()),
@@ -121,14 +122,5 @@ public final class TxnDecoder {
                 expiry,
                 wire.hasTtlMs() ? wire.getTtlMs() : wire.getLease(),
                 wire.getPrevious());
-    }
-
-    /**
-     * Returns the exception for a request that uses a feature unknown to this version of raftd.
-     * Such a request comes from a newer client.
-     */
-    public static IllegalArgumentException unsupported(String what) {
-        return new IllegalArgumentException(
-                "this raftd does not support that " + what + "; next: upgrade raftd");
     }
 }

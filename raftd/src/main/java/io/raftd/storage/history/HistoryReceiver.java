@@ -2,6 +2,7 @@ package io.raftd.storage.history;
 
 import io.raftd.files.FileProblem;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +53,10 @@ public final class HistoryReceiver {
     }
 
     private void warnOfLoss(IOException cause) {
-        directory.warn("cannot store the history that came with a snapshot: "
-                + FileProblem.reason(cause) + "; no key is affected; next: check the disk");
+        directory.warn(Advice.join(
+                "cannot store the history that came with a snapshot: " + FileProblem.reason(cause)
+                        + "; no key is affected",
+                "check the disk"));
     }
 
     private boolean storeReceived(long index, long back, byte[] bytes) throws IOException {

@@ -94,7 +94,7 @@ class PoolTest {
         Credentials leaky = caller("web", AccessRole.WRITER);
         takeAllWithManyConnections(leaky);
         assertThat(pool.account(leaky).refusal())
-                .isEqualTo("too many watches: 1312 of 1600 are in use, 1312 by certificate 'web';"
+                .hasToString("too many watches: 1312 of 1600 are in use, 1312 by certificate 'web';"
                         + " next: raftctl doctor");
         assertThat(pool.account(caller("db", AccessRole.WRITER)).take(100)).isTrue();
         assertThat(pool.usage())
