@@ -459,7 +459,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Dsuite=TAG runs only the tests with that tag. See raftd/docs/testing.md. -->
+      <!-- mvn verify -Dsuite=TAG runs only the tests with that tag. See raftd/docs/long-tests.md. -->
       <id>suite</id>
       <activation>
         <property>
