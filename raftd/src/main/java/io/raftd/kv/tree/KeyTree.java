@@ -21,6 +21,13 @@ public final class KeyTree {
     /** The indexes of the children that lead to the leaf being updated. The root's is lowest. */
     private long path;
 
+    /**
+     * The upper half of the leaf that was split last. It alone keeps the array of a full page,
+     * because ascending keys fill it next, and each of them would otherwise copy it to make it
+     * grow. It is never shared with a pinned copy.
+     */
+    private @Nullable TreeLeaf roomy;
+
     /** Computes a key's next cell from its current one. Null stands for an absent key. */
     @FunctionalInterface
     public interface Update {
@@ -42,6 +49,7 @@ public final class KeyTree {
 
     /** Returns a read-only copy, which must be closed with {@link #unpin}. */
     public KeyTree pin() {
+        releaseRoom();
         return new KeyTree(generations, pin == null ? generations.pin() : pin.duplicate(), root);
     }
 
@@ -177,7 +185,7 @@ public final class KeyTree {
         rebalance(root, path, added);
         if (root.fill() >= 100) {
             TreeBranch parent = new TreeBranch(generations.current(), root);
-            parent.splitChild(0, generations.current());
+            split(parent, 0);
             root = parent;
         }
         while (root instanceof TreeBranch branch && branch.count() == 1) {
@@ -197,9 +205,24 @@ public final class KeyTree {
         if (child.size == 0) {
             branch.remove(i);
         } else if (child.fill() >= 100) {
-            branch.splitChild(i, generations.current());
+            split(branch, i);
         } else if (child.fill() < 25 && branch.count() > 1) {
             mergeIfSmall(branch, Math.min(i, branch.count() - 2));
+        }
+    }
+
+    private void split(TreeBranch parent, int i) {
+        parent.splitChild(i, generations.current());
+        if (parent.child(i + 1) instanceof TreeLeaf upper) {
+            releaseRoom();
+            roomy = upper;
+        }
+    }
+
+    private void releaseRoom() {
+        if (roomy != null) {
+            roomy.releaseBytes();
+            roomy = null;
         }
     }
 

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * length of the key (two bytes), the key and a {@link PackedCell}. Overwriting a key allocates
  * nothing that outlives the write, so the garbage collector has nothing to move.
  *
- * <p>The array grows and shrinks with the records, so a half-empty page wastes no memory.
+ * <p>The array grows and shrinks with the records, so a half-empty page wastes no memory. Only the
+ * upper half of a split keeps a larger one for a while.
  *
  * <p>Reading a key usually misses the processor's cache. A search therefore compares the
  * <i>heads</i> of the keys, which lie together: the first bytes after the prefix that all share.
@@ -231,7 +232,7 @@ final class TreeLeaf extends TreeNode {
         }
     }
 
-    private void releaseBytes() {
+    void releaseBytes() {
         if (bytes.length > used() + slack()) {
             bytes = Arrays.copyOf(bytes, used() + slack() / 4);
         }
@@ -267,6 +268,7 @@ final class TreeLeaf extends TreeNode {
         return copy;
     }
 
+    /** The upper half takes over the array. The caller must have it release the unused part. */
     @Override
     Split split(long newGeneration) {
         int middle = 1;
@@ -274,12 +276,14 @@ final class TreeLeaf extends TreeNode {
             middle++;
         }
         TreeLeaf right = new TreeLeaf(newGeneration);
+        byte[] lower = Arrays.copyOf(bytes, offset(middle));
+        right.bytes = bytes;
         right.append(this, middle);
+        bytes = lower;
         if (large != null) {
             Arrays.fill(large, middle, count(), null);
         }
         size = middle;
-        releaseBytes();
         index();
         return new Split(separator(right.key(0)), right);
     }

@@ -10,10 +10,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -137,6 +139,60 @@ class KeyTreeTest {
         tree.pin().unpin();
         tree.put(key, Cell.restored(key, new byte[100]));
         assertThat(requireNonNull(tree.find(key)).bytes() == page).isTrue();
+    }
+
+    @Test
+    void ascendingKeysAreInsertedIntoOneArray() {
+        KeyTree tree = new KeyTree();
+        Set<byte[]> arrays = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (int i = 0; i < 1000; i++) {
+            arrays.add(putKilobyte(tree, i).bytes());
+        }
+        // The first page grows with each key.
+        assertThat(arrays.size()).isLessThan(10);
+    }
+
+    @Test
+    void onlyOnePageHasMuchUnusedRoom() {
+        KeyTree tree = new KeyTree();
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 1000; i++) {
+            putKilobyte(tree, random.nextInt());
+            assertThat(roomyPages(tree)).isLessThanOrEqualTo(1);
+        }
+    }
+
+    /** Other threads read a pinned page, so a later split must not give it a new array. */
+    @Test
+    void pinnedPageKeepsItsArray() {
+        KeyTree tree = new KeyTree();
+        int keys = 0;
+        while (keys < 100 && roomyPages(tree) == 0) {
+            putKilobyte(tree, keys++);
+        }
+        KeyTree pinned = tree.pin();
+        byte[] last = ByteBuffer.allocate(4).putInt(keys - 1).array();
+        PackedCell before = requireNonNull(pinned.find(last));
+        for (int i = 0; i < 100; i++) {
+            putKilobyte(tree, keys + i);
+        }
+        assertThat(requireNonNull(pinned.find(last)).sharesPageWith(before)).isTrue();
+    }
+
+    private static PackedCell putKilobyte(KeyTree tree, int number) {
+        byte[] key = ByteBuffer.allocate(4).putInt(number).array();
+        tree.put(key, Cell.restored(key, new byte[1000]));
+        return requireNonNull(tree.find(key));
+    }
+
+    /** Counts the pages that have room for another kilobyte after their last value. */
+    private static long roomyPages(KeyTree tree) {
+        Map<byte[], Integer> unused = new IdentityHashMap<>();
+        for (TreeCursor at = tree.cursor(); at.isValid(); at.next()) {
+            PackedCell cell = at.cell();
+            unused.put(cell.bytes(), cell.bytes().length - cell.at() - cell.valueLength());
+        }
+        return unused.values().stream().filter(bytes -> bytes > 1000).count();
     }
 
     @Test
