@@ -180,15 +180,15 @@ final class ChunkWriter {
     }
 
     /**
-     * Returns the chunks for the next job: the oldest unwritten ones, up to about half of the
-     * buffer. A job is kept that short because the store may have paused applying log entries until
-     * it ends.
+     * Returns the chunks for the next job: the oldest unwritten ones, up to about a quarter of the
+     * buffer. The store pauses applying log entries when half of the buffer is unwritten. A job
+     * takes only half of that, so that the store can go on while the next job runs.
      */
     private List<Chunk> nextBatch() {
         List<Chunk> batch = new ArrayList<>();
         long bytes = 0;
         for (Chunk chunk : unwritten) {
-            if (bytes >= space.bufferBytes() / 2) {
+            if (bytes >= space.bufferBytes() / 4) {
                 break;
             }
             batch.add(chunk);
