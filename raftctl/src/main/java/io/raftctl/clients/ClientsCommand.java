@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
@@ -66,7 +67,7 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         Map<NodeView, NodeActivity> nodes = new LinkedHashMap<>();
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            for (NodeView node : probe.view(ClusterProbe.MAX_LAG, timeout).members()) {
+            for (NodeView node : probe.view(Inquiry.STATUS).members()) {
                 Activity first = ask(probe, node);
                 if (first != null) {
                     nodes.put(node, new NodeActivity(null, first));

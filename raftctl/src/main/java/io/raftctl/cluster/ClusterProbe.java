@@ -1,7 +1,5 @@
 package io.raftctl.cluster;
 
-import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
@@ -12,13 +10,10 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.TimedReply;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.Barrier;
-import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
@@ -27,65 +22,84 @@ import io.raftd.text.Advice;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Asks every node of a cluster for its status and combines the answers into a {@link ClusterView}.
  *
+ * <p>Verbs call {@link #view}. The raw answers, from {@link #statuses}, are for those that record
+ * them or choose the cluster themselves.
+ *
  * <p>Methods that contact nodes throw a {@link Failure} if the thread is interrupted, or if the
  * nodes deny access.
  */
 public final class ClusterProbe implements Closeable {
-    /** The default limit on a voter's lag. */
-    public static final long MAX_LAG = ClusterView.LAG_BY_TIME;
-
     private static final Duration ELECTION_POLL = Duration.ofMillis(100);
 
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
-    private static final Request BARRIER =
-            Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
 
     private final ClusterClient client;
     private final Machine machine;
+    private final Duration timeout;
+    private final long maxLag;
     private final StallWatch stalls = new StallWatch();
 
+    /** Creates a probe with the user's timeout for a request. */
+    public ClusterProbe(Globals globals) {
+        this(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
+    }
+
     public ClusterProbe(Globals globals, Duration timeout) {
-        this(globals.machine(), globals.clients().create(timeout));
+        this(globals, timeout, ClusterView.LAG_BY_TIME);
+    }
+
+    /** {@code maxLag} is the number of entries by which a healthy voter may lag. */
+    public ClusterProbe(Globals globals, Duration timeout, long maxLag) {
+        this(globals.machine(), globals.clients().create(timeout), timeout, maxLag);
     }
 
     /** Uses the given client, and closes it when the probe is closed. */
-    public ClusterProbe(ClusterClient client) {
-        this(Machine.LOCAL, client);
+    public ClusterProbe(Machine machine, ClusterClient client, Duration timeout) {
+        this(machine, client, timeout, ClusterView.LAG_BY_TIME);
     }
 
-    public ClusterProbe(Machine machine, ClusterClient client) {
+    private ClusterProbe(Machine machine, ClusterClient client, Duration timeout, long maxLag) {
         this.machine = machine;
         this.client = client;
+        this.timeout = timeout;
+        this.maxLag = maxLag;
     }
 
     public ClusterClient client() {
         return client;
     }
 
-    /** Returns the view of the cluster after a {@link SecondLook}. Fails if no node answers. */
-    public ClusterView view(long maxLag, Duration timeout) {
-        return answered(settled(timeout), maxLag);
+    public ClusterView view(Inquiry inquiry) {
+        Duration limit = Objects.requireNonNullElse(inquiry.timeout(), timeout);
+        ClusterView view = poll(inquiry, limit);
+        return switch (inquiry.topic()) {
+            case STATUS -> view;
+            case HEALTH -> TrialRead.after(view, this, limit);
+            case LEADER -> {
+                Deadline deadline = Deadline.after(machine, limit);
+                while ((view.has(Reason.Code.NO_LEADER) || hasSilentLeader(view))
+                        && !deadline.isOver()) {
+                    Deadline.after(machine, ELECTION_POLL).sleep();
+                    view = poll(inquiry, limit);
+                }
+                yield view;
+            }
+        };
     }
 
-    /**
-     * Works like {@link #view}, for a verb that needs the leader. While enough voters are up to
-     * elect one, it waits for that, up to the timeout.
-     */
-    public ClusterView viewAfterElection(Duration timeout) {
-        ClusterView view = view(MAX_LAG, timeout);
-        Deadline deadline = Deadline.after(machine, timeout);
-        while ((view.has(Reason.Code.NO_LEADER) || hasSilentLeader(view)) && !deadline.isOver()) {
-            Deadline.after(machine, ELECTION_POLL).sleep();
-            view = view(MAX_LAG, timeout);
-        }
-        return view;
+    private ClusterView poll(Inquiry inquiry, Duration limit) {
+        List<Sighting> sightings = inquiry.rechecks() ? rechecked(limit) : statuses(limit);
+        return inquiry.needsAnswer()
+                ? answered(sightings)
+                : ClusterView.of(client.cluster(), sightings, maxLag);
     }
 
     /** Returns whether the followers still name a leader that may be dead or hung. */
@@ -95,23 +109,16 @@ public final class ClusterProbe implements Closeable {
         return leader != null && !leader.isReachable() && leader.witness() == null;
     }
 
-    /** Works like {@link #view}, but returns a view even if no node answers. */
-    public ClusterView trySettledView(Duration timeout) {
-        return combine(settled(timeout));
-    }
-
-    private List<Sighting> settled(Duration timeout) {
-        List<Sighting> first = CrowdedNodes.poll(machine, timeout, this::statuses, this::combine);
-        return withStalls(new SecondLook(
-                        machine,
-                        first,
-                        this::combine,
-                        address -> client.ask(address, QUERY, timeout))
+    private List<Sighting> rechecked(Duration limit) {
+        List<Sighting> first = CrowdedNodes.poll(machine, limit, this::statuses, this::combine);
+        return withStalls(new StatusRecheck(
+                        machine, first, this::combine, address -> client.ask(address, QUERY, limit))
                 .sightings());
     }
 
+    /** Returns a view in which to look for doubtful answers. The limit on the lag plays no part. */
     private ClusterView combine(List<Sighting> sightings) {
-        return ClusterView.of(client.cluster(), sightings, MAX_LAG);
+        return ClusterView.of(client.cluster(), sightings, ClusterView.LAG_BY_TIME);
     }
 
     /**
@@ -127,7 +134,7 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Combines the result of {@link #statuses} into a view. Fails if no node has answered. */
-    public ClusterView answered(List<Sighting> sightings, long maxLag) {
+    public ClusterView answered(List<Sighting> sightings) {
         ClusterView view = ClusterView.of(client.cluster(), sightings, maxLag);
         if (!view.isAnswered()) {
             throw noAnswer(view, ErrorCode.UNREACHABLE);
@@ -136,7 +143,7 @@ public final class ClusterProbe implements Closeable {
     }
 
     /** Returns the failure for a view in which no node answered. */
-    public Failure noAnswer(ClusterView view, ErrorCode code) {
+    public static Failure noAnswer(ClusterView view, ErrorCode code) {
         List<Failure.Endpoint> endpoints = view.nodes().stream()
                 .map(n -> new Failure.Endpoint(n.address(), n.advice().problem()))
                 .toList();
@@ -162,22 +169,16 @@ public final class ClusterProbe implements Closeable {
                 : failure;
     }
 
-    /** Returns the view from a single poll, even if no node answers. */
-    public ClusterView tryView(long maxLag, Duration timeout) {
-        List<Sighting> sightings = statuses(timeout);
-        return ClusterView.of(client.cluster(), sightings, maxLag);
-    }
-
     /** Asks every node for its status, and returns each node's answer or error. */
-    public List<Sighting> statuses(Duration timeout) {
-        return withStalls(statuses(timeout, early -> {}));
+    public List<Sighting> statuses(Duration limit) {
+        return withStalls(statuses(limit, early -> {}));
     }
 
     /**
      * Also passes each answer to {@code early} as it arrives, and adds no stalls. Several threads
      * may call this at once.
      */
-    public List<Sighting> statuses(Duration timeout, Consumer<Sighting> early) {
+    public List<Sighting> statuses(Duration limit, Consumer<Sighting> early) {
         long startMs = machine.currentTimeMillis();
         long start = machine.nanoTime();
         Function<TimedReply, Sighting> sighted = timed -> {
@@ -189,53 +190,10 @@ public final class ClusterProbe implements Closeable {
                     .with(timed.contact());
         };
         List<TimedReply> replies =
-                client.askAllTimed(QUERY, timeout, timed -> early.accept(sighted.apply(timed)));
+                client.askAllTimed(QUERY, limit, timed -> early.accept(sighted.apply(timed)));
         Failure.checkAdmitted(replies.stream().map(TimedReply::reply).toList());
         Failure.checkInterrupted();
         return replies.stream().map(sighted).toList();
-    }
-
-    /**
-     * Tries a linearizable read, and adds any failure to the view. Skips the read if the cluster is
-     * already known to be unavailable, or its leader to be busy.
-     */
-    public ClusterView checkService(ClusterView view, long maxLag, Duration timeout) {
-        if (view.health() == Health.UNAVAILABLE || view.isLeaderBusy()) {
-            return view;
-        }
-        Outcome outcome = read(timeout);
-        if (outcome.code() == ErrorCode.BUSY) {
-            // The leader may have begun a large entry since the poll.
-            ClusterView later = tryView(maxLag, timeout);
-            return busy(later.isLeaderBusy() ? later : view, outcome.message());
-        }
-        return outcome.ok() ? view : unserved(view, outcome.message());
-    }
-
-    /** Sends a read barrier, which is a linearizable read that returns no data. */
-    public Outcome read(Duration timeout) {
-        Outcome outcome = client.call(BARRIER, ByteString.EMPTY, timeout);
-        Failure.checkInterrupted();
-        // Followers may have answered because they did not know yet that authentication is on.
-        if (outcome.response().getRejection().getCause() == Rejection.Cause.NO_LOGIN) {
-            throw Failure.of(outcome);
-        }
-        return outcome;
-    }
-
-    /** Returns the view with one more problem: linearizable reads fail because of {@code cause}. */
-    public static ClusterView unserved(ClusterView view, String cause) {
-        return withFailedRead(view, Reason.Code.NOT_SERVING, "linearizable reads fail: " + cause);
-    }
-
-    /** Returns the view with one more problem: the leader has answered a read with BUSY. */
-    public static ClusterView busy(ClusterView view, String cause) {
-        return withFailedRead(view, Reason.Code.BUSY, view.leader() + " is busy: " + cause);
-    }
-
-    /** A leader that is busy with an entry has explained the failure already. */
-    private static ClusterView withFailedRead(ClusterView view, Reason.Code code, String message) {
-        return view.isLeaderBusy() ? view : view.with(new Reason(code, view.leader(), message));
     }
 
     /** Returns the status of one node. Fails if the node does not answer. */

@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+import io.raftd.client.view.ClusterView;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public final class MaxLagOption {
     /** Returns the option's value. Fails if the value is negative. */
     public long entries() {
         if (entries == null) {
-            return ClusterProbe.MAX_LAG;
+            return ClusterView.LAG_BY_TIME;
         }
         if (entries < 0) {
             throw Failure.usage("--max-lag " + entries + " is negative")

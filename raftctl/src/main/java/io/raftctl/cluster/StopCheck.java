@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record StopCheck(ClusterView view, NodeView member) {
     /** Returns the voters that would be left. */
     public Quorum left() {
-        return view.without(member, ClusterProbe.MAX_LAG);
+        return view.without(member, ClusterView.LAG_BY_TIME);
     }
 
     /** Says why the member must not stop, or returns null if it may. */

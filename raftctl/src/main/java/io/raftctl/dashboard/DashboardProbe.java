@@ -91,7 +91,7 @@ final class DashboardProbe implements Closeable {
         long timeMs = System.currentTimeMillis();
         List<Sighting> sightings = probe.withStalls(reading.sightings());
         UUID clusterId = probe.client().cluster();
-        ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
+        ClusterView view = ClusterView.of(clusterId, sightings, ClusterView.LAG_BY_TIME);
         for (NodeView node : view.nodes()) {
             if (node.isReachable()) {
                 feeds.computeIfAbsent(NodeState.key(node), unused -> new NodeFeed(probe, timeout))
@@ -124,8 +124,7 @@ final class DashboardProbe implements Closeable {
                         EventOrder.ordered(events),
                         logs,
                         service.readUs(),
-                        service.readError())
-                .withBusyLeader(service.busy())
+                        service.read())
                 .withLogDenial(logDenial)
                 .with(service.locks())
                 .with(activity, reading.lateMs());

@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import io.raftctl.clients.NodeActivity;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.events.JournalTail;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
@@ -9,10 +10,7 @@ import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTailReader;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.NodeView;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Activity;
-import io.raftd.protocol.wire.Barrier;
-import io.raftd.protocol.wire.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Fetches what the dashboard needs of one node besides its status, in the background. */
 final class NodeFeed {
-    private static final Request BARRIER =
-            Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
-
     /** How long it leaves alone what it may not read, so that it hammers no node with refusals. */
     private static final long DENIAL_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -47,18 +42,10 @@ final class NodeFeed {
             @Nullable String logDenial,
             @Nullable Activity activity) {}
 
-    /**
-     * Whether a leader serves reads.
-     *
-     * @param busy the message of a read that it was too busy for, which is no {@code readError}
-     */
-    record Service(
-            @Nullable Long readUs,
-            @Nullable String readError,
-            @Nullable String busy,
-            LockSurvey locks) {
-        static final Service UNTRIED =
-                new Service(null, null, null, LockSurvey.failed("the cluster serves no reads"));
+    /** Whether a leader serves reads, how fast, and the locks that were read from it. */
+    record Service(@Nullable Long readUs, TrialRead read, LockSurvey locks) {
+        static final Service UNTRIED = new Service(
+                null, TrialRead.NO_PROBLEM, LockSurvey.failed("the cluster serves no reads"));
     }
 
     NodeFeed(ClusterProbe probe, Duration timeout) {
@@ -94,14 +81,16 @@ final class NodeFeed {
 
     private Service service(NodeView leader) {
         long begin = System.nanoTime();
-        Outcome outcome = probe.client().ask(leader.address(), BARRIER, timeout);
+        Outcome outcome = probe.client().ask(leader.address(), TrialRead.REQUEST, timeout);
         long us = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin);
-        if (outcome.code() == ErrorCode.BUSY) {
-            return new Service(
-                    null, null, outcome.message(), LockSurvey.failed("the leader is busy"));
-        }
+        TrialRead read = TrialRead.of(outcome);
         if (!outcome.ok()) {
-            return new Service(null, outcome.message(), null, Service.UNTRIED.locks);
+            return new Service(
+                    null,
+                    read,
+                    read.isBusy()
+                            ? LockSurvey.failed("the leader is busy")
+                            : Service.UNTRIED.locks);
         }
         boolean hasLocks =
                 leader.status() != null && leader.status().getCoordination().getLocks() > 0;
@@ -109,7 +98,7 @@ final class NodeFeed {
             locks = LockSurvey.take(probe.client(), timeout);
             locksDueAt = System.nanoTime() + (locks.error() == null ? 0 : DENIAL_NS / 6);
         }
-        return new Service(us, null, null, hasLocks ? locks : LockSurvey.NONE);
+        return new Service(us, read, hasLocks ? locks : LockSurvey.NONE);
     }
 
     @Nullable
@@ -122,10 +111,7 @@ final class NodeFeed {
         Service fresh = service.take(leads ? deadline : System.nanoTime());
         lastService = !leads
                 ? Service.UNTRIED
-                : fresh != null
-                        ? fresh
-                        : new Service(
-                                null, lastService.readError, lastService.busy, lastService.locks);
+                : fresh != null ? fresh : new Service(null, lastService.read, lastService.locks);
         return lastService;
     }
 }

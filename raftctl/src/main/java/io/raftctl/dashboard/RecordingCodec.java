@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
@@ -165,7 +166,7 @@ final class RecordingCodec {
                         events,
                         logs,
                         poll.numberOrNull("readUs"),
-                        poll.stringOrNull("unserved"))
+                        new TrialRead(poll.stringOrNull("unserved"), false))
                 .withLogDenial(poll.has("logDenial") ? poll.stringOrNull("logDenial") : null)
                 .with(previousLocks)
                 .with(activity(poll), lateMs);

@@ -96,7 +96,7 @@ final class BundleCollector implements Closeable {
         Set<String> names = new TreeSet<>();
         List<Sighting> sightings = probe.statuses(patience);
         connected.complete(true);
-        ClusterView view = probe.answered(sightings, ClusterProbe.MAX_LAG);
+        ClusterView view = probe.answered(sightings);
         for (NodeView node : view.nodes()) {
             if (!node.isReachable()) {
                 missing.add(node.name() + ": " + node.error());

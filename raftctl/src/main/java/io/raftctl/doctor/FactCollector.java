@@ -3,6 +3,8 @@ package io.raftctl.doctor;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftctl.events.CollectedEvents;
@@ -59,7 +61,7 @@ final class FactCollector implements Closeable {
         this.timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         this.shortTimeout = Quantities.fraction(timeout, 1, 2);
         this.maxLag = maxLag;
-        this.probe = new ClusterProbe(globals, timeout);
+        this.probe = new ClusterProbe(globals, timeout, maxLag);
     }
 
     ClusterFacts examine() {
@@ -75,8 +77,7 @@ final class FactCollector implements Closeable {
         int last = polls.size() - 1;
         TimedView latest = polls.get(last);
         polls.set(
-                last,
-                new TimedView(latest.atMs(), probe.checkService(latest.view(), maxLag, timeout)));
+                last, new TimedView(latest.atMs(), TrialRead.after(latest.view(), probe, timeout)));
         return new ClusterFacts(
                 globals.machine().currentTimeMillis(),
                 polls,
@@ -86,7 +87,7 @@ final class FactCollector implements Closeable {
     }
 
     private void poll(Duration wait) {
-        polls.add(new TimedView(nowMs(), probe.view(maxLag, wait)));
+        polls.add(new TimedView(nowMs(), probe.view(Inquiry.STATUS.within(wait))));
     }
 
     /** Returns whether every node that answered the first poll also answered the latest poll. */

@@ -1,7 +1,6 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
@@ -104,8 +103,7 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     private @Nullable String nodeAmong(List<NodeEvent> events) {
         String name = node.name();
         if (name != null && name.contains(":") && !source.isStored()) {
-            try (ClusterProbe probe =
-                    new ClusterProbe(globals(), globals().timeout(Globals.REQUEST_TIMEOUT))) {
+            try (ClusterProbe probe = new ClusterProbe(globals())) {
                 return Objects.requireNonNull(probe.ask(name).status()).getNode();
             }
         }

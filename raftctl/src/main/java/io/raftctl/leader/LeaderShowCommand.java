@@ -1,13 +1,12 @@
 package io.raftctl.leader;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 
-import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
@@ -26,9 +25,8 @@ final class LeaderShowCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = probe.view(Inquiry.STATUS);
             String leader = LeaderCommand.required(view);
             NodeView node = view.member(leader);
             globals()

@@ -3,6 +3,7 @@ package io.raftctl.leader;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.member.ChangeDescription;
 import io.raftctl.member.LeaderPriority;
 import io.raftctl.member.MemberArguments;
@@ -15,7 +16,6 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Transferred;
 import io.raftd.text.Step;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -37,9 +37,8 @@ final class LeadershipTransfer {
      * @param name the target's id or address, or null to let the leader choose
      */
     int to(@Nullable String name) {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
-            ClusterView view = probe.viewAfterElection(timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals)) {
+            ClusterView view = probe.view(Inquiry.LEADER);
             String from = LeaderCommand.required(view);
             String target = name == null ? "" : voter(view, name);
             if (ClusterProbe.hasSilentLeader(view)) {

@@ -6,6 +6,7 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
@@ -62,7 +63,7 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
         stopped.forEach(log -> DefectReport.check(globals(), log.contents()));
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            List<String> running = running(probe, timeout);
+            List<String> running = running(probe);
             CompareDocument document = compare(probe, running, stopped);
             globals().output().print(document);
             if (document.found().divergesAt() > 0) {
@@ -78,13 +79,12 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private List<String> running(ClusterProbe probe, Duration timeout) {
+    private List<String> running(ClusterProbe probe) {
         if (!names.isEmpty()) {
             return names;
         }
-        ClusterView view = directories.isEmpty()
-                ? probe.view(ClusterProbe.MAX_LAG, timeout)
-                : probe.tryView(ClusterProbe.MAX_LAG, timeout);
+        ClusterView view =
+                probe.view(directories.isEmpty() ? Inquiry.STATUS : Inquiry.STATUS.quick());
         List<String> running = new ArrayList<>();
         for (NodeView node : view.nodes()) {
             Status status = node.status();

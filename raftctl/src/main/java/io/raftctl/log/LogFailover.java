@@ -2,7 +2,7 @@ package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 
@@ -71,7 +71,7 @@ final class LogFailover {
     }
 
     private Optional<RemoteLog> furthest() {
-        return log.probe().tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).members().stream()
+        return log.probe().view(Inquiry.STATUS.quick().within(POLL_TIMEOUT)).members().stream()
                 .filter(NodeView::isReachable)
                 .filter(node -> !refusing.contains(node.name()))
                 .max(Comparator.comparingLong(

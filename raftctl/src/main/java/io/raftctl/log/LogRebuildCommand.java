@@ -101,9 +101,9 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
     /** Asks the endpoints whether this cluster has a leader that can supply the node's log. */
     private boolean worksWithout(UUID cluster, String node) {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view =
-                    ClusterView.of(cluster, probe.statuses(timeout), ClusterProbe.MAX_LAG);
+                    ClusterView.of(cluster, probe.statuses(timeout), ClusterView.LAG_BY_TIME);
             return cluster.equals(view.clusterId())
                     && view.leader() != null
                     && !node.equals(view.leader());

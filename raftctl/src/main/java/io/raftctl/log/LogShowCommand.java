@@ -242,7 +242,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
         if (since != null) {
             LogTimes times = times(log, first, stats);
-            first = firstSince(since, source.nowMs(globals(), log), times, first);
+            first = firstSince(since, source.nowMs(log), times, first);
         }
         Rows rows = new Rows(isFiltered() || folds() ? last : null);
         Status status = log.status();

@@ -6,6 +6,7 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.ClusterView;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,9 +34,8 @@ final class LogSourceOptions {
             return null;
         }
         if (directory == null) {
-            try (ClusterProbe probe =
-                    new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT))) {
-                if (view(globals, probe).member(typed) != null) {
+            try (ClusterProbe probe = new ClusterProbe(globals)) {
+                if (view(probe).member(typed) != null) {
                     return null;
                 }
             }
@@ -59,16 +59,14 @@ final class LogSourceOptions {
      */
     RemoteLog open(Globals globals) {
         String name = node.name();
-        ClusterProbe probe = new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
-        return new RemoteLog(
-                probe, name == null ? ClusterLog.nodes(view(globals, probe)).get(0) : name);
+        ClusterProbe probe = new ClusterProbe(globals);
+        return new RemoteLog(probe, name == null ? ClusterLog.nodes(view(probe)).get(0) : name);
     }
 
     /** Returns the entries of all nodes, or only those of the node that the user has named. */
     ClusterLog withOlderEntries(Globals globals, RemoteLog log) {
-        List<String> nodes = node.name() == null
-                ? ClusterLog.nodes(view(globals, log.probe()))
-                : List.of(log.node());
+        List<String> nodes =
+                node.name() == null ? ClusterLog.nodes(view(log.probe())) : List.of(log.node());
         return new ClusterLog(globals, log.probe(), nodes);
     }
 
@@ -77,13 +75,13 @@ final class LogSourceOptions {
     }
 
     /** Returns the time by the leader's clock. */
-    long nowMs(Globals globals, RemoteLog log) {
-        return ClusterLog.nowMs(view(globals, log.probe()));
+    long nowMs(RemoteLog log) {
+        return ClusterLog.nowMs(view(log.probe()));
     }
 
-    private ClusterView view(Globals globals, ClusterProbe probe) {
+    private ClusterView view(ClusterProbe probe) {
         if (view == null) {
-            view = probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+            view = probe.view(Inquiry.STATUS);
         }
         return view;
     }

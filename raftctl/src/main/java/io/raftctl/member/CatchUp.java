@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.SnapshotWatch;
 import io.raftctl.cluster.TransferRestarts;
 import io.raftctl.diagnosis.Findings;
@@ -74,7 +75,7 @@ final class CatchUp {
         TransferRestarts restarts = new TransferRestarts();
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
-                ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+                ClusterView view = probe.view(Inquiry.STATUS.quick().within(PROBE_TIMEOUT));
                 NodeView node = find(view, learner);
                 JoinStep step = JoinStep.of(view, node);
                 if (step == JoinStep.READY && !SnapshotWatch.isLoading(node)) {
@@ -106,7 +107,7 @@ final class CatchUp {
 
     /** Polls the cluster once and returns whether the learner has caught up. */
     boolean isCaughtUp(Name learner) {
-        ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+        ClusterView view = probe.view(Inquiry.STATUS.quick().within(PROBE_TIMEOUT));
         return JoinStep.of(view, find(view, learner)) == JoinStep.READY;
     }
 

@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.ClusterClient;
@@ -19,7 +20,6 @@ import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Step;
 import java.io.Closeable;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,10 +43,9 @@ public final class ChangeRequester implements Closeable {
         this.globals = globals;
         this.options = options;
         this.ifConfig = options.ifConfig();
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        this.probe = new ClusterProbe(globals, timeout);
+        this.probe = new ClusterProbe(globals);
         try {
-            this.view = requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
+            this.view = requireFormed(probe.view(Inquiry.STATUS));
         } catch (Failure e) {
             probe.close();
             throw e;
@@ -168,7 +167,7 @@ public final class ChangeRequester implements Closeable {
 
     /** Polls the cluster again, so that the next change is checked against its present state. */
     ClusterView lookAgain() {
-        latest = probe.trySettledView(globals.timeout(Globals.REQUEST_TIMEOUT));
+        latest = probe.view(Inquiry.STATUS.evenIfUnanswered());
         return latest;
     }
 

@@ -1,10 +1,10 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.StopCheck;
 import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.diagnosis.MemberLookup;
@@ -18,7 +18,6 @@ import io.raftd.text.Advice;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -46,9 +45,8 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = probe.view(Inquiry.STATUS);
             NodeView node = MemberArguments.required(view, name);
             StopCheck check = new StopCheck(view, node);
             String obstacle = check.obstacle();

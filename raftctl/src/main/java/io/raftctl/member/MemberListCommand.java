@@ -1,9 +1,9 @@
 package io.raftctl.member;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
@@ -12,7 +12,6 @@ import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,10 +48,8 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view =
-                    ChangeRequester.requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = ChangeRequester.requireFormed(probe.view(Inquiry.STATUS));
             globals().output().print(new Document() {
                 @Override
                 public void text(TextPage page) {

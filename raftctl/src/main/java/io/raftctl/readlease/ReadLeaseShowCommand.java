@@ -1,9 +1,9 @@
 package io.raftctl.readlease;
 
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.member.ChangeRequester;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
@@ -12,7 +12,6 @@ import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Lease;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -41,10 +40,8 @@ final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view =
-                    ChangeRequester.requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = ChangeRequester.requireFormed(probe.view(Inquiry.STATUS));
             globals().output().print(new Document() {
                 @Override
                 public void text(TextPage page) {

@@ -9,6 +9,7 @@ import io.raftctl.cli.TypedPasswords;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -107,12 +108,12 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             globals().say("The command names no node: it has no {id}, {host} or {address}");
         }
         Duration request = Globals.REQUEST_TIMEOUT;
-        try (ClusterProbe probe =
-                new ClusterProbe(globals().machine(), globals().clients().within(request))) {
+        try (ClusterProbe probe = new ClusterProbe(
+                globals().machine(), globals().clients().within(request), request)) {
             var timing = new RollingRestart.Timing(
                     globals().timeout(COMMAND_TIMEOUT), globals().timeout(TIMEOUT), pause);
             RollingRestart run = new RollingRestart(globals(), probe, command, timing);
-            ClusterView view = probe.viewAfterElection(request);
+            ClusterView view = probe.view(Inquiry.LEADER);
             checkSkipped(view);
             RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
             List<NodeView> order = plan.order(run.latest());

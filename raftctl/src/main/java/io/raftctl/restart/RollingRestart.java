@@ -8,6 +8,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.CatchUpWatch;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.WaitCondition;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
@@ -72,7 +73,7 @@ final class RollingRestart {
 
     ClusterPoll poll() {
         long askedMs = nowMs();
-        latest = probe.trySettledView(Globals.REQUEST_TIMEOUT);
+        latest = probe.view(Inquiry.STATUS.evenIfUnanswered());
         if (latest.leader() != null) {
             leaderChanges += leader == null || leader.equals(latest.leader()) ? 0 : 1;
             leader = latest.leader();

@@ -4,6 +4,7 @@ import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;
@@ -107,12 +108,12 @@ final class ClusterViewCache implements Closeable {
      */
     private static ClusterView viewOrNoAnswer(ClusterProbe probe) {
         try {
-            return probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+            return probe.view(Inquiry.STATUS.quick());
         } catch (Failure e) {
             if (e.code() != ErrorCode.DENIED) {
                 throw e;
             }
-            return ClusterView.of(List.of(), ClusterProbe.MAX_LAG);
+            return ClusterView.of(List.of(), ClusterView.LAG_BY_TIME);
         }
     }
 

@@ -3,6 +3,7 @@ package io.raftctl.shell;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.playground.DirectoryOption;
 import io.raftctl.playground.LocalNode;
 import io.raftd.client.view.NodeView;
@@ -102,7 +103,7 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
     private List<String> members(Predicate<NodeView> wanted) {
         Duration timeout = Quantities.fraction(budget, 4, 5);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            return probe.tryView(ClusterProbe.MAX_LAG, timeout).members().stream()
+            return probe.view(Inquiry.STATUS.quick()).members().stream()
                     .filter(wanted)
                     .filter(node -> NodeId.isValid(node.name()))
                     .map(CompleteCommand::line)

@@ -6,6 +6,7 @@ import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.StateDigests;
@@ -92,7 +93,7 @@ final class CheckedLeader {
     private ClusterView awaitLeader() {
         Deadline deadline = globals.deadline(globals.timeout(Globals.REQUEST_TIMEOUT));
         for (boolean over = false; ; over = deadline.isOver()) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, Globals.REQUEST_TIMEOUT);
+            ClusterView view = probe.view(Inquiry.STATUS.within(Globals.REQUEST_TIMEOUT));
             if (view.leaderNode() != null) {
                 return view;
             }
@@ -127,7 +128,7 @@ final class CheckedLeader {
         Deadline deadline = globals.deadline(COMPARISON);
         while (!digests.keySet().stream().allMatch(this::isCompared) && !deadline.isOver()) {
             globals.pause(INTERVAL);
-            record(probe.tryView(ClusterProbe.MAX_LAG, COMPARISON));
+            record(probe.view(Inquiry.STATUS.quick().within(COMPARISON)));
         }
     }
 

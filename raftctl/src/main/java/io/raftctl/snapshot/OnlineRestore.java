@@ -8,6 +8,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
@@ -56,7 +57,7 @@ final class OnlineRestore {
                             + "; the limit is " + Phrases.size(RestoreSource.maxBytes())))
                     .withNext("create a new cluster from it with --data-dir, --id and --listen");
         }
-        try (ClusterProbe probe = new ClusterProbe(globals, Globals.REQUEST_TIMEOUT)) {
+        try (ClusterProbe probe = new ClusterProbe(globals)) {
             ClusterView view = view(probe);
             RestoreDocument plan = plan(probe, view, source, bump);
             if (dryRun) {
@@ -118,7 +119,7 @@ final class OnlineRestore {
 
     private ClusterView view(ClusterProbe probe) {
         try {
-            return probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+            return probe.view(Inquiry.STATUS);
         } catch (Failure e) {
             if (e.code() != ErrorCode.UNREACHABLE) {
                 throw e;

@@ -8,6 +8,7 @@ import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.SnapshotWatch;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.TransferRestarts;
@@ -99,7 +100,7 @@ final class SnapshotInstall {
             sent = send(request());
         } catch (Failure refusal) {
             NodeView leader = refusal.code() == ErrorCode.FAILED
-                    ? probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).leaderNode()
+                    ? probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT)).leaderNode()
                     : null;
             Status status = leader == null ? null : leader.status();
             if (status == null || status.getSnapshotIndex() > 0) {
@@ -203,7 +204,7 @@ final class SnapshotInstall {
     /** Pauses, shows the progress, and returns whether the member has the entry at an index. */
     private boolean watch(ProgressReporter progress, TransferMeter meter, long index) {
         globals.pause(INTERVAL);
-        ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT);
+        ClusterView view = probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT));
         NodeView now = view.member(member.name());
         Transfer transfer = now == null ? null : now.transfer();
         long match = now == null || now.progress() == null ? 0 : now.progress().matchIndex();
@@ -256,7 +257,7 @@ final class SnapshotInstall {
     }
 
     private @Nullable NodeView poll() {
-        return probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).member(member.name());
+        return probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT)).member(member.name());
     }
 
     private static boolean isTaking(@Nullable NodeView leader, long index) {

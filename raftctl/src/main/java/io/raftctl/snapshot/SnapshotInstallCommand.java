@@ -2,11 +2,11 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.output.Document;
 import io.raftctl.snapshot.SnapshotInstall.Outcome;
 import io.raftctl.snapshot.SnapshotInstall.Result;
@@ -18,7 +18,6 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
 import java.io.File;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -62,9 +61,8 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         if (name.endsWith(".snap") && new File(name).isFile()) {
             throw notABackup();
         }
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = probe.view(Inquiry.STATUS);
             NodeView member = view.member(name);
             if (member == null
                     && (name.endsWith(".snap") || name.contains("/") || new File(name).exists())) {

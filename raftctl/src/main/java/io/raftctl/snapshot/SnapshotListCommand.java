@@ -11,6 +11,7 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.StoppedArchive;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.output.Column;
@@ -151,8 +152,8 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
 
     private void listRunning(@Nullable String name) {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = probe.view(Inquiry.STATUS);
             List<NodeView> nodes =
                     name == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, name));
             Listing<Row> listing = globals().output().listing(Row.SHAPE);

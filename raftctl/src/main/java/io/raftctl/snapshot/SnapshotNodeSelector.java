@@ -2,14 +2,13 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -28,12 +27,11 @@ final class SnapshotNodeSelector {
      * performs a linearizable read, and polls again. It repeats these steps until both polls show
      * the same leader and term.
      */
-    static ClusterView confirmed(Globals globals, ClusterProbe probe, TransferDeadline deadline) {
-        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
+    static ClusterView confirmed(ClusterProbe probe, TransferDeadline deadline) {
         while (true) {
-            ClusterView before = probe.view(ClusterProbe.MAX_LAG, timeout);
+            ClusterView before = probe.view(Inquiry.STATUS);
             Failure.check(probe.client().barrier());
-            ClusterView after = probe.view(ClusterProbe.MAX_LAG, timeout);
+            ClusterView after = probe.view(Inquiry.STATUS);
             if (after.leaderNode() != null
                     && Objects.equals(after.leader(), before.leader())
                     && Objects.equals(after.term(), before.term())) {

@@ -11,6 +11,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.NodeFile;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Document;
@@ -183,7 +184,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             return 0;
         }
         TransferDeadline deadline = timeouts.begin(globals());
-        try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
             ClusterView view = view(probe, deadline);
             List<NodeView> sources = stale
                     ? SnapshotNodeSelector.furthestFirst(view, node)
@@ -244,10 +245,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
 
     private ClusterView view(ClusterProbe probe, TransferDeadline deadline) {
         if (stale) {
-            return probe.view(ClusterProbe.MAX_LAG, globals().timeout(Globals.REQUEST_TIMEOUT));
+            return probe.view(Inquiry.STATUS);
         }
         try {
-            return SnapshotNodeSelector.confirmed(globals(), probe, deadline);
+            return SnapshotNodeSelector.confirmed(probe, deadline);
         } catch (Failure e) {
             boolean noQuorum = e.code() == ErrorCode.NO_LEADER || e.code() == ErrorCode.NO_QUORUM;
             if (!noQuorum) {

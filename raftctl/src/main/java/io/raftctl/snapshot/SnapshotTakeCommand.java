@@ -4,13 +4,13 @@ import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.output.Listing;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -62,9 +62,8 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
         if (all) {
             node.checkAbsent("--all");
         }
-        try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
-            ClusterView view =
-                    probe.view(ClusterProbe.MAX_LAG, globals().timeout(Globals.REQUEST_TIMEOUT));
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = probe.view(Inquiry.STATUS);
             List<NodeView> nodes =
                     all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, name));
             if (nodes.isEmpty()) {

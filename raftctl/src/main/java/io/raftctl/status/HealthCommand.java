@@ -7,6 +7,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.MaxLagOption;
 import io.raftctl.cluster.PlainPasswords;
 import io.raftctl.diagnosis.Findings;
@@ -73,11 +74,11 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         long maxLag = lagOption.entries();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout, maxLag)) {
             ClusterView view = local
                     ? ClusterView.ofNode(
                             probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
-                    : probe.checkService(probe.view(maxLag, timeout), maxLag, timeout);
+                    : probe.view(Inquiry.HEALTH);
             if (nagios) {
                 globals().output().print(nagiosLine(view), json -> jsonFields(json, view));
                 return nagiosCode(view);

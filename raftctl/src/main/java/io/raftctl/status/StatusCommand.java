@@ -1,12 +1,12 @@
 package io.raftctl.status;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.view.ClusterView;
@@ -52,22 +52,17 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
             if (watch) {
-                return watch(probe, timeout);
+                return watch(probe);
             }
-            globals()
-                    .output()
-                    .print(document(probe.checkService(
-                            probe.view(ClusterProbe.MAX_LAG, timeout),
-                            ClusterProbe.MAX_LAG,
-                            timeout)));
+            globals().output().print(document(probe.view(Inquiry.HEALTH)));
             return 0;
         }
     }
 
-    private int watch(ClusterProbe probe, Duration timeout) {
+    private int watch(ClusterProbe probe) {
         if (globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
@@ -75,8 +70,7 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
         boolean screen =
                 globals().console().isTerminal("STDOUT") && !globals().format().isJson();
         while (true) {
-            StatusDocument status = document(probe.checkService(
-                    probe.tryView(ClusterProbe.MAX_LAG, timeout), ClusterProbe.MAX_LAG, timeout));
+            StatusDocument status = document(probe.view(Inquiry.HEALTH.quick()));
             if (screen) {
                 output.write(CLEAR);
             }

@@ -7,6 +7,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.CatchUpWatch;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.WaitCondition;
 import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
@@ -82,18 +83,15 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
     }
 
     private int await(List<WaitCondition> conditions, Duration timeout) {
-        boolean service = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY));
+        Inquiry inquiry = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY))
+                ? Inquiry.HEALTH.evenIfUnanswered()
+                : Inquiry.STATUS.quick();
         Deadline deadline = globals().deadline(timeout);
         CatchUpWatch members = new CatchUpWatch(globals());
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
                 Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
-                ClusterView seen = service
-                        ? probe.trySettledView(pollTimeout)
-                        : probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
-                ClusterView view = service
-                        ? probe.checkService(seen, ClusterProbe.MAX_LAG, pollTimeout)
-                        : seen;
+                ClusterView view = probe.view(inquiry.within(pollTimeout));
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))
                         .toList();
@@ -104,18 +102,17 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                     deadline = globals().deadline(timeout);
                 }
                 if (deadline.isOver()) {
-                    throw timedOut(probe, missing, view, timeout);
+                    throw timedOut(missing, view, timeout);
                 }
                 globals().pause(INTERVAL);
             }
         }
     }
 
-    private Failure timedOut(
-            ClusterProbe probe, List<WaitCondition> missing, ClusterView view, Duration timeout) {
+    private Failure timedOut(List<WaitCondition> missing, ClusterView view, Duration timeout) {
         String after = " after " + Phrases.duration(timeout.toMillis());
         if (!view.isAnswered()) {
-            return probe.noAnswer(view, ErrorCode.WAIT_TIMED_OUT)
+            return ClusterProbe.noAnswer(view, ErrorCode.WAIT_TIMED_OUT)
                     .withMessage("no node answers" + after)
                     .withDetails(List.of("a starting node answers only when it has loaded its data;"
                             + " --timeout gives it longer"));

@@ -2,9 +2,11 @@ package io.raftctl.tls;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Machine;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.ClusterView;
@@ -129,13 +131,15 @@ final class TlsRotateCaCommand extends IssuingVerb {
                         || globals().connection().contexts().isExplicit()
                 ? globals().connection().endpoints()
                 : List.copyOf(nodes.values());
-        try (ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
+        ClientOptions options = new ClientOptions(
                 endpoints,
                 timeout,
                 globals().connection().dialTimeout(),
                 credentials,
-                globals().connection().login().get())))) {
-            return probe.tryView(ClusterProbe.MAX_LAG, timeout);
+                globals().connection().login().get());
+        try (ClusterProbe probe =
+                new ClusterProbe(Machine.LOCAL, new ClusterClient(options), timeout)) {
+            return probe.view(Inquiry.STATUS.quick());
         }
     }
 }

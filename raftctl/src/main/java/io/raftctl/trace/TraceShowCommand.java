@@ -1,14 +1,13 @@
 package io.raftctl.trace;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +37,8 @@ final class TraceShowCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("there is no index " + index)
                     .withNext("use 1 or more, or omit INDEX for the latest write");
         }
-        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            String leader = probe.viewAfterElection(timeout).leader();
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            String leader = probe.view(Inquiry.LEADER).leader();
             if (leader == null) {
                 throw new Failure(ErrorCode.NO_LEADER, "no leader").withNext(Step.run("doctor"));
             }

@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
 import io.raftd.client.view.ClusterView;
@@ -56,8 +57,7 @@ final class Changes {
     /** Returns the log as the nodes have it after every write that was answered so far. */
     static ClusterLog log(Globals globals, ClusterProbe probe) {
         Failure.check(probe.client().barrier());
-        ClusterView view =
-                probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+        ClusterView view = probe.view(Inquiry.STATUS);
         return new ClusterLog(globals, probe, ClusterLog.nodes(view));
     }
 

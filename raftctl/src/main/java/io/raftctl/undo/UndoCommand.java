@@ -12,6 +12,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.MemoryException;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -82,10 +83,10 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
         IndexRange given = given();
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe =
-                new ClusterProbe(globals().machine(), globals().clients().forBulk())) {
+                new ClusterProbe(globals().machine(), globals().clients().forBulk(), timeout)) {
             KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
 
-            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+            ClusterView view = probe.view(Inquiry.STATUS);
             IndexRange range = revisions == null
                     ? given
                     : Revisions.entries(globals(), probe, keepsHistory(view), given);

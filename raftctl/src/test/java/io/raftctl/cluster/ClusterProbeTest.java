@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
+import io.raftctl.cli.Machine;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.Endpoint;
@@ -36,7 +37,9 @@ class ClusterProbeTest {
             List<Endpoint> endpoints =
                     Endpoint.parseList(cluster.endpoints() + ",127.0.0.1:" + silent.getLocalPort());
             try (ClusterProbe probe = new ClusterProbe(
-                    new ClusterClient(new ClientOptions(endpoints, timeout, timeout)))) {
+                    Machine.LOCAL,
+                    new ClusterClient(new ClientOptions(endpoints, timeout, timeout)),
+                    timeout)) {
                 assertThat(probe.statuses(timeout))
                         .filteredOn(sighting -> sighting.status() != null)
                         .hasSize(3)
@@ -50,13 +53,15 @@ class ClusterProbeTest {
     @ValueSource(ints = {1, 2})
     void memberThatTheOthersHearIsAskedAgain(int number) throws IOException {
         try (FakeCluster cluster = new FakeCluster();
-                ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
-                        Endpoint.parseList(cluster.endpoints()),
-                        Duration.ofSeconds(30),
-                        Duration.ofSeconds(1))))) {
+                ClusterProbe probe = new ClusterProbe(
+                        Machine.LOCAL,
+                        new ClusterClient(new ClientOptions(
+                                Endpoint.parseList(cluster.endpoints()),
+                                Duration.ofSeconds(30),
+                                Duration.ofSeconds(1))),
+                        Duration.ofSeconds(30))) {
             cluster.node(number).ignore(1);
-            assertThat(probe.view(ClusterProbe.MAX_LAG, Duration.ofSeconds(30)).reasons())
-                    .isEmpty();
+            assertThat(probe.view(Inquiry.STATUS).reasons()).isEmpty();
         }
     }
 
@@ -65,19 +70,20 @@ class ClusterProbeTest {
     void silentLeaderIsUpOnlyIfItCommitsMeanwhile(int entriesPerAnswer) throws IOException {
         AtomicLong commit = new AtomicLong(100);
         try (FakeCluster cluster = new FakeCluster();
-                ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
-                        Endpoint.parseList(cluster.endpoints()),
-                        Duration.ofSeconds(30),
-                        Duration.ofSeconds(1))))) {
+                ClusterProbe probe = new ClusterProbe(
+                        Machine.LOCAL,
+                        new ClusterClient(new ClientOptions(
+                                Endpoint.parseList(cluster.endpoints()),
+                                Duration.ofSeconds(30),
+                                Duration.ofSeconds(1))),
+                        Duration.ofSeconds(30))) {
             cluster.on(
                     Request.OpCase.STATUS,
                     (node, request, body) -> FakeNode.Answer.of(Response.newBuilder()
                             .setStatus(node.status()
                                     .setCommitIndex(commit.addAndGet(entriesPerAnswer)))));
             cluster.node(1).ignore(100);
-            assertThat(probe.view(ClusterProbe.MAX_LAG, Duration.ofSeconds(30))
-                            .reasons()
-                            .toString())
+            assertThat(probe.view(Inquiry.STATUS).reasons().toString())
                     .contains(
                             entriesPerAnswer == 0 ? "n1 is unreachable" : "n1 is up according to");
         }

@@ -6,6 +6,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.protocol.Uuids;
@@ -57,8 +58,10 @@ class DashboardCommandTest {
     private Path recording() {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
-            recorder.add(Poll.of(null, 5, List.of(), List.of(), Map.of(), null, null));
-            recorder.add(Poll.of(null, 6, List.of(), List.of(), Map.of(), null, null));
+            recorder.add(
+                    Poll.of(null, 5, List.of(), List.of(), Map.of(), null, TrialRead.NO_PROBLEM));
+            recorder.add(
+                    Poll.of(null, 6, List.of(), List.of(), Map.of(), null, TrialRead.NO_PROBLEM));
         }
         return file;
     }
@@ -223,7 +226,7 @@ class DashboardCommandTest {
                         i == 0 ? List.of(event) : List.of(),
                         Map.of(),
                         null,
-                        null));
+                        TrialRead.NO_PROBLEM));
             }
         }
         assertThat(new Cli()

@@ -3,6 +3,7 @@ package io.raftctl.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
@@ -27,8 +28,14 @@ class RecordingPlayerTest {
         Path file = directory.resolve("recording");
         try (RecordingWriter recorder = RecordingWriter.create(file, Duration.ofSeconds(1))) {
             for (long time : times) {
-                recorder.add(
-                        Poll.of(null, FIRST + time, List.of(), List.of(), Map.of(), null, null));
+                recorder.add(Poll.of(
+                        null,
+                        FIRST + time,
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        null,
+                        TrialRead.NO_PROBLEM));
             }
         }
         return RecordingReader.open(file);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockOwner;
@@ -74,7 +75,7 @@ class RecordingTest {
                 List.of(new NodeEvent(number, "n1", number, "leader_elected", 3, fields)),
                 logs,
                 readError == null ? 100 + number : null,
-                readError);
+                new TrialRead(readError, false));
     }
 
     @Test
@@ -87,7 +88,7 @@ class RecordingTest {
                 new LockSurvey(List.of(new LockQueue("a/b", holder, List.of(foreign))), true, null);
         RecordingCodec writer = new RecordingCodec();
         RecordingCodec reader = new RecordingCodec();
-        Poll empty = Poll.of(null, 5, List.of(), List.of(), Map.of(), null, null);
+        Poll empty = Poll.of(null, 5, List.of(), List.of(), Map.of(), null, TrialRead.NO_PROBLEM);
         List<LockSurvey> surveys =
                 List.of(held, held, LockSurvey.failed("denied"), LockSurvey.NONE);
         List<String> lines =
@@ -269,7 +270,7 @@ class RecordingTest {
         UUID chosen = new UUID(2, 2);
         List<Sighting> nodes = List.of(memberOf(first, "n1"), memberOf(chosen, "n2"));
         String line = new RecordingCodec()
-                .write(Poll.of(chosen, 5, nodes, List.of(), Map.of(), null, null));
+                .write(Poll.of(chosen, 5, nodes, List.of(), Map.of(), null, TrialRead.NO_PROBLEM));
         assertThat(new RecordingCodec().read(line).cluster().clusterId()).isEqualTo(chosen);
         String released = line.replace("\"clusterId\":\"" + chosen + "\",", "");
         assertThat(new RecordingCodec().read(released).cluster().clusterId()).isEqualTo(first);
@@ -327,7 +328,14 @@ class RecordingTest {
         LogTail marked = new LogTail(50, bare.lines(), tail(1, 2, 0).lines());
         List<LogTail> tails = List.of(marked, marked, bare);
         List<String> lines = tails.stream()
-                .map(tail -> Poll.of(null, 5, List.of(), List.of(), Map.of("n1", tail), null, null))
+                .map(tail -> Poll.of(
+                        null,
+                        5,
+                        List.of(),
+                        List.of(),
+                        Map.of("n1", tail),
+                        null,
+                        TrialRead.NO_PROBLEM))
                 .map(new RecordingCodec()::write)
                 .toList();
         assertThat(lines.get(1)).doesNotContain("marks");

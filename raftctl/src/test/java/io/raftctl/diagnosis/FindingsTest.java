@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
-import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
@@ -37,7 +36,7 @@ class FindingsTest {
                 Stream.of(nodes)
                         .map(node -> Sighting.answered(node.getAddress(), node.build(), 0))
                         .toList(),
-                ClusterProbe.MAX_LAG);
+                ClusterView.LAG_BY_TIME);
     }
 
     @Test
@@ -94,7 +93,7 @@ class FindingsTest {
         List<Sighting> failed = List.of(
                 Sighting.failed(n1.getAddress(), "connection refused"),
                 Sighting.failed(n2.getAddress(), error));
-        Cause cause = new Findings(ClusterView.of(failed, ClusterProbe.MAX_LAG))
+        Cause cause = new Findings(ClusterView.of(failed, ClusterView.LAG_BY_TIME))
                 .causes()
                 .get(0);
         assertThat(cause.root().code()).isEqualTo(FindingCode.NO_ANSWER);

@@ -6,6 +6,7 @@ import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
 import io.raftctl.log.LogTail.Line;
 import io.raftctl.offline.SampleLog;
 import io.raftd.protocol.ErrorCode;
@@ -86,8 +87,7 @@ class LogTailReaderTest {
     }
 
     private LogTail tail() {
-        LogTail tail =
-                tails.read(probe.view(ClusterProbe.MAX_LAG, TIMEOUT).nodes()).get("n1");
+        LogTail tail = tails.read(probe.view(Inquiry.STATUS).nodes()).get("n1");
         assertThat(tail).isNotNull();
         return tail;
     }
@@ -202,8 +202,7 @@ class LogTailReaderTest {
                 OpCase.LOG_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is gone"));
         fill(21, 10);
-        assertThat(tails.read(probe.view(ClusterProbe.MAX_LAG, TIMEOUT).nodes()))
-                .isEmpty();
+        assertThat(tails.read(probe.view(Inquiry.STATUS).nodes())).isEmpty();
         cluster.on(OpCase.LOG_READ, this::read);
         assertThat(indexes()).containsExactly(range(1, 21));
     }

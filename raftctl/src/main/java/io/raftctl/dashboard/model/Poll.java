@@ -1,6 +1,6 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
@@ -65,9 +65,9 @@ public record Poll(
             List<NodeEvent> events,
             Map<String, LogTail> logs,
             @Nullable Long readUs,
-            @Nullable String readError) {
-        ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
-        ClusterView cluster = readError == null ? view : ClusterProbe.unserved(view, readError);
+            TrialRead read) {
+        ClusterView view = ClusterView.of(clusterId, sightings, ClusterView.LAG_BY_TIME);
+        ClusterView cluster = read.addTo(view);
         return new Poll(
                 timeMs,
                 sightings,
@@ -76,7 +76,7 @@ public record Poll(
                 logs,
                 null,
                 readUs,
-                readError,
+                read.isBusy() ? null : read.error(),
                 LockSurvey.NONE,
                 Map.of(),
                 Map.of());
@@ -97,14 +97,6 @@ public record Poll(
     public Poll with(LockSurvey survey) {
         return new Poll(
                 timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, survey,
-                activity, lateMs);
-    }
-
-    /** Returns a copy of this poll that says why the leader had no time for a read, if so. */
-    public Poll withBusyLeader(@Nullable String cause) {
-        ClusterView view = cause == null ? cluster : ClusterProbe.busy(cluster, cause);
-        return new Poll(
-                timeMs, sightings, view, events, logs, logDenial, readUs, readError, locks,
                 activity, lateMs);
     }
 

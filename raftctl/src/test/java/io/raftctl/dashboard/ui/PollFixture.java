@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.ui;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
@@ -322,6 +323,7 @@ final class PollFixture {
     UiEvent.Polled poll() {
         List<NodeEvent> news = List.copyOf(events);
         events.clear();
-        return new UiEvent.Polled(Poll.of(null, now, sightings(), news, logs, readUs, null));
+        return new UiEvent.Polled(
+                Poll.of(null, now, sightings(), news, logs, readUs, TrialRead.NO_PROBLEM));
     }
 }

@@ -18,10 +18,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks nodes again where one poll cannot tell a fault from a passing state. A connection may just
- * be opening. And an older leader does not say whether a follower still stores its entries.
+ * Asks nodes for their status again where one answer cannot tell a fault from a momentary state. A
+ * link that is reported as broken may just be opening. And a leader of an older release does not
+ * report whether a follower that is behind still makes progress.
  */
-final class SecondLook {
+final class StatusRecheck {
     private static final Duration FOR_LINKS = Duration.ofSeconds(1);
 
     private static final Duration INTERVAL = Duration.ofMillis(250);
@@ -32,7 +33,7 @@ final class SecondLook {
     private final Function<String, Outcome> ask;
 
     /** {@code ask} requests the status at an address. */
-    SecondLook(
+    StatusRecheck(
             Machine machine,
             List<Sighting> first,
             Function<List<Sighting>, ClusterView> combine,
@@ -43,7 +44,7 @@ final class SecondLook {
         this.ask = ask;
     }
 
-    /** Returns the first sightings, corrected by what the second look has shown. */
+    /** Returns the first sightings, corrected by what the later answers show. */
     List<Sighting> sightings() {
         Deadline.after(machine, FOR_LINKS).await(INTERVAL, this::areLinked);
         ClusterView view = combine.apply(sightings);
