@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  */
 public record ClusterSummary(String word, Tone tone, String leader, String voters) {
     public static ClusterSummary of(ClusterView view) {
-        Verdict verdict = view.verdict();
+        Verdict verdict = Assessment.of(view).verdict();
         Tone tone = switch (verdict) {
             case HEALTHY -> Tone.GOOD;
             case DEGRADED -> Tone.WARNING;

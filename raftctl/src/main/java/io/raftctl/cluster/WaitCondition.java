@@ -1,7 +1,7 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -86,7 +86,8 @@ public record WaitCondition(
      * ignored, because waiting cannot fix them.
      */
     private static boolean isHealthy(ClusterView view) {
-        return view.reasons().stream().allMatch(reason -> FindingCode.of(reason).isLasting());
+        return Assessment.of(view).problems().stream()
+                .allMatch(problem -> problem.code().isLasting());
     }
 
     /** Returns the condition {@code caught-up=NAME}. It remembers its target, so use it once. */

@@ -9,10 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds members that have moved. A member has moved if its actual address differs from its address
- * in the Raft configuration.
+ * Finds members that run at another address than the Raft configuration has for them, for example
+ * after a restart on a new IP address, and advises how to correct that.
  */
 public final class AddressFindings {
+    private enum Kind {
+        MOVED,
+        ONLY_ADVERTISED
+    }
+
     private AddressFindings() {}
 
     public static List<Finding> of(ClusterView view) {
@@ -27,6 +32,7 @@ public final class AddressFindings {
                                         + ", but its configured address is " + member.address(),
                                 Step.run("member", "update", member.name(), address))
                         .advising(new MemberAdvice(view).moved(member, address))
+                        .groupedBy(Kind.MOVED)
                         .with("address", address)
                         .with("configAddress", member.address()));
             } else if (member.status() != null
@@ -37,7 +43,11 @@ public final class AddressFindings {
         return findings;
     }
 
-    /** Reports an advertised address that may not work, and so leaves the choice to a person. */
+    /**
+     * Reports a member that still answers at its configured address, but tells others to use a
+     * different one (its option {@code --advertise}). We cannot tell which of the two is right, so
+     * the advice offers both corrections.
+     */
     private static Finding onlyAdvertised(NodeView member, String address) {
         String id = member.name();
         return Finding.of(
@@ -49,6 +59,7 @@ public final class AddressFindings {
                         Step.of("restart " + id + " with --advertise " + member.address()),
                         Step.note("or, if all nodes reach it there:")
                                 .command("member", "update", id, address)))
+                .groupedBy(Kind.ONLY_ADVERTISED)
                 .with("address", address)
                 .with("configAddress", member.address());
     }

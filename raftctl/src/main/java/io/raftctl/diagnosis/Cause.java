@@ -14,9 +14,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A group of findings that have one root cause, and are reported together.
+ * A group of findings that have one root cause, and the text that reports them as one problem. A
+ * finding is a single problem with its advice. For example, "n2 is unreachable" is the root, "n3 is
+ * unreachable" is the same finding on another node, and "no quorum" is a consequence. A consequence
+ * for the whole cluster, like that one, is called an outcome.
  *
- * @param findings the root cause first, then the same finding on other nodes and the consequences
+ * @param view the statuses that the nodes gave in one poll
+ * @param findings the root first, and then the others
  */
 public record Cause(ClusterView view, List<Finding> findings) {
     Cause with(Finding more) {
@@ -27,6 +31,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return findings.get(0);
     }
 
+    /** Returns the worst severity among the findings, which may be that of a consequence. */
     public Severity severity() {
         return findings.stream()
                 .map(finding -> finding.code().severity())
@@ -39,6 +44,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return severity() == Severity.ERROR;
     }
 
+    /** Returns the ids of all nodes that have the root problem. */
     public List<String> nodes() {
         return findings.stream()
                 .filter(finding -> finding.code() == root().code())
@@ -47,21 +53,25 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .toList();
     }
 
-    /** Returns the description that follows the code. */
+    /** Returns the full description of the root cause, to be printed after its code. */
     public String message() {
         return forAllNodes(root().message());
     }
 
-    /** Returns the description as a line of its own. */
+    /**
+     * Returns the {@link #message} for the start of a line, with a capital letter if it may have
+     * one.
+     */
     public String headline() {
-        return capitalized(message());
+        return capitalized(root(), message());
     }
 
     /** Returns a short form of the {@link #headline}. */
     public String brief() {
-        return capitalized(forAllNodes(root().brief()));
+        return capitalized(root(), forAllNodes(root().brief()));
     }
 
+    /** Extends a text about the root's node to the other nodes that have the same problem. */
     private String forAllNodes(String text) {
         List<String> nodes = nodes();
         if (nodes.size() <= root().nodes().size()) {
@@ -76,42 +86,52 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 : text + "; likewise " + Phrases.and(nodes.subList(1, nodes.size()));
     }
 
-    private String capitalized(String text) {
-        boolean keep = text.isEmpty()
-                || view.nodes().stream()
-                        .anyMatch(node -> text.startsWith(node.name() + " ")
-                                || text.startsWith(node.name() + ","));
-        return keep ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    private static String capitalized(Finding finding, String text) {
+        return finding.mayCapitalize() && !text.isEmpty()
+                ? Character.toUpperCase(text.charAt(0)) + text.substring(1)
+                : text;
     }
 
-    /** Returns the consequences for the cluster, except those that a split already states. */
+    /**
+     * Returns the outcomes to print. "No leader" is left out after a network split, because the
+     * description of the split already says which side has a leader.
+     */
     private List<Finding> outcomes() {
         return findings.stream()
                 .skip(1)
-                .filter(finding -> finding.code().traits.role == Traits.Role.OUTCOME)
+                .filter(finding -> finding.code().definition.role == FindingDefinition.Role.OUTCOME)
                 .filter(finding -> root().code() != FindingCode.NETWORK_SPLIT
                         || finding.code() != FindingCode.NO_LEADER)
                 .toList();
     }
 
-    /** Returns the lines for a monitor: one for each node, and one for each critical outcome. */
+    /**
+     * Returns the lines that {@code raftctl health} prints: one for each node that has the root
+     * problem, and one for each outcome that is an error. They are short, so that they suit an
+     * alert.
+     */
     public List<String> summary() {
         return Stream.concat(
                         findings.stream()
                                 .filter(finding -> finding.code() == root().code())
-                                .map(finding -> capitalized(finding.brief())),
+                                .map(finding -> capitalized(finding, finding.brief())),
                         outcomes().stream()
                                 .filter(outcome -> outcome.code().severity() == Severity.ERROR)
-                                .map(outcome -> capitalized(outcome.brief())))
+                                .map(outcome -> capitalized(outcome, outcome.brief())))
                 .toList();
     }
 
-    /** Returns the lines that say what the trouble means for clients. */
+    /**
+     * Returns the lines that say what the problem means: the remarks with which the root's advice
+     * starts, and then the outcomes.
+     */
     public List<String> meaning() {
-        return meaning(outcome -> capitalized(outcome.brief()) + ".");
+        return meaning(outcome -> capitalized(outcome, outcome.brief()) + ".");
     }
 
-    /** Returns the {@link #meaning()} with the code of each outcome. */
+    /**
+     * Returns the {@link #meaning()} as {@code doctor} prints it, with the code of each outcome.
+     */
     public List<String> codedMeaning() {
         return meaning(outcome -> outcome.code() + ": " + outcome.message());
     }
@@ -132,7 +152,11 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return step.kind() == Step.Kind.NOTE && step.arguments().isEmpty();
     }
 
-    /** Returns whether enough unreachable voters for a quorum may still be running. */
+    /**
+     * Returns whether the unreachable voters could be a working quorum on the other side of a
+     * network split. A voter whose host refuses the connection does not count, because it is not
+     * running.
+     */
     private boolean mayHideAQuorum() {
         return root().code() == FindingCode.UNREACHABLE
                 && view.has(Reason.Code.NO_QUORUM)
@@ -142,7 +166,12 @@ public record Cause(ClusterView view, List<Finding> findings) {
                         >= 0;
     }
 
-    /** Returns the root cause's steps, and those of an outcome that needs a further deed. */
+    /**
+     * Returns what the operator should do. That is the advice of the root, because curing the root
+     * usually cures the rest. The advice of another finding is added if the root has none, or if it
+     * is an outcome that needs another kind of action (a "deed", such as starting a node or
+     * recovering the cluster). No line is given twice.
+     */
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>(
                 root().steps().stream().dropWhile(Cause::isRemark).toList());
@@ -152,7 +181,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
             steps.add(Step.note("The same goes for " + Phrases.and(others) + "."));
         }
         for (Finding finding : findings.subList(1, findings.size())) {
-            boolean asksMore = finding.code().traits.role == Traits.Role.OUTCOME
+            boolean asksMore = finding.code().definition.role == FindingDefinition.Role.OUTCOME
                     && finding.steps().stream()
                             .map(Step::deed)
                             .anyMatch(deed -> deed != null

@@ -6,12 +6,21 @@ import io.raftd.client.view.NodeView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides which finding explains which, by the roles in {@link FindingCode}. */
+/**
+ * Groups findings, the single problems of a cluster, by their root cause, so that an operator sees
+ * one problem for one fault. A finding joins a group if a finding there explains it, or if the root
+ * of the group is the same problem on another node. Otherwise it starts a group of its own.
+ *
+ * <p>Each kind has a role in {@link FindingCode}. A fault, such as a dead disk, explains the
+ * symptoms of its node, such as lag. Both explain outcomes for the whole cluster, such as a lost
+ * quorum.
+ */
 public final class Causes {
     private final ClusterView view;
     private final List<Cause> found = new ArrayList<>();
@@ -20,13 +29,13 @@ public final class Causes {
         this.view = view;
     }
 
-    /** Puts each finding into one cause. The worst cause comes first. */
+    /** Puts each finding into exactly one group, and returns the groups, the worst first. */
     public static List<Cause> of(ClusterView view, List<Finding> findings) {
         Causes causes = new Causes(view);
         findings.stream()
                 .sorted(Comparator.comparing(Finding::code)
-                        .thenComparing(finding ->
-                                finding.nodes().size() == 1 ? finding.nodes().get(0) : ""))
+                        .thenComparing(
+                                finding -> Objects.requireNonNullElse(finding.soleNode(), "")))
                 .forEach(causes::add);
         return causes.found.stream()
                 .sorted(Comparator.comparing(Cause::severity))
@@ -49,24 +58,28 @@ public final class Causes {
         }
     }
 
-    /** Returns whether an outcome's steps deal with this cause, rather than with another fault. */
+    /**
+     * Returns whether the advice for an outcome is aimed at this cause. If several causes explain
+     * the outcome, such a one is preferred: "start n3" then stands under "n3 is unreachable".
+     */
     private static boolean isCuredWith(Cause cause, Finding outcome) {
         List<String> nodes =
                 outcome.steps().stream().flatMap(step -> step.nodes().stream()).toList();
-        return outcome.code().traits.role == Traits.Role.OUTCOME
+        return outcome.code().definition.role == FindingDefinition.Role.OUTCOME
                 && (cause.root().code() == FindingCode.NETWORK_SPLIT
                         ? outcome.code() == FindingCode.NO_LEADER && nodes.isEmpty()
                         : cause.nodes().stream().anyMatch(nodes::contains));
     }
 
     private boolean explains(Finding cause, Finding effect) {
-        Traits.Role role = cause.code().traits.role;
-        boolean hinders = role == Traits.Role.FAULT
-                || role == Traits.Role.SYMPTOM && cause.code().severity() != Severity.NOTE;
+        FindingDefinition.Role role = cause.code().definition.role;
+        boolean hinders = role == FindingDefinition.Role.FAULT
+                || role == FindingDefinition.Role.SYMPTOM
+                        && cause.code().severity() != Severity.NOTE;
         boolean named =
-                effect.code().traits.causes.contains(cause.code()) && !isMoveOfANamesake(cause);
+                effect.code().definition.causes.contains(cause.code()) && !isMoveOfANamesake(cause);
         boolean sameNode = !effect.nodes().isEmpty() && cause.nodes().containsAll(effect.nodes());
-        return switch (effect.code().traits.role) {
+        return switch (effect.code().definition.role) {
             case OUTCOME ->
                 effect.code() == FindingCode.WRITES_REFUSED
                         ? cause.code() == FindingCode.ALARM
@@ -81,7 +94,10 @@ public final class Causes {
         };
     }
 
-    /** Returns whether a joining node is blocked at a missing or moved member's address. */
+    /**
+     * Returns whether a new node cannot join because it runs at the configured address of a member
+     * that is unreachable or has moved.
+     */
     private static boolean occupiesAddress(Finding missing, Finding joiner) {
         boolean moved = missing.code() == FindingCode.MOVED;
         Object address = missing.evidence().get(moved ? "configAddress" : "address");
@@ -91,7 +107,10 @@ public final class Causes {
                 && address.equals(joiner.evidence().get("address"));
     }
 
-    /** Returns whether a link fails because a moved node has not learned its peer's address. */
+    /**
+     * Returns whether a link fails because a node that has moved calls a peer at an old address.
+     * While nobody could reach that node, it has missed the change of the peer's address.
+     */
     private boolean dialsOldAddress(Finding move, Finding link) {
         return move.code() == FindingCode.MOVED
                 && link.code() == FindingCode.NO_CONNECTION
@@ -102,6 +121,10 @@ public final class Causes {
                                 .equals(List.of(each.from().name(), each.to().name())));
     }
 
+    /**
+     * Returns whether the finding is the move of a member whose id another member has too, as while
+     * one replaces the other. The move of one does not explain that the other is unreachable.
+     */
     private boolean isMoveOfANamesake(Finding finding) {
         return finding.code() == FindingCode.MOVED
                 && view.allCalled(finding.nodes().get(0)).size() > 1;
@@ -113,7 +136,10 @@ public final class Causes {
                 .anyMatch(NodeView::isVoter);
     }
 
-    /** Returns whether the cause is broken links, none of them from this node to the leader. */
+    /**
+     * Returns whether the cause is about links, but is not a broken link between the symptom's node
+     * and the leader. Other links cannot explain that the node lags or is cut off.
+     */
     private boolean sparesLeadersLink(Finding cause, Finding symptom) {
         String leader = view.leader();
         return cause.nodes().size() > 1
@@ -123,23 +149,41 @@ public final class Causes {
                         || symptom.nodes().contains(leader));
     }
 
-    /** Returns whether two findings say and advise the same, apart from ids and addresses. */
+    /** Returns whether two findings are the same problem on two different nodes. */
     private boolean areAlike(Finding one, Finding other) {
         return one.code() == other.code()
-                && one.nodes().size() == 1
-                && other.nodes().size() == 1
+                && one.soleNode() != null
+                && other.soleNode() != null
                 && !one.nodes().equals(other.nodes())
-                && !one.code().isDivergence()
-                && withoutNode(one).equals(withoutNode(other));
+                && one.groupValues() != null
+                && other.groupValues() != null
+                && comparedValues(one).equals(comparedValues(other));
     }
 
     /**
-     * Returns what is printed for a finding, without its node's id and addresses. It omits the
-     * steps of a move, because the first update tells the nodes all addresses.
+     * Returns what must be equal for two nodes to share a report: the finding's declared values,
+     * and the actions and commands of its advice. The wording plays no part. The node's own id and
+     * addresses are blanked in each value, so that the paths /data/n1 and /data/n2 count as equal,
+     * and so do the arguments caught-up=n1 and caught-up=n2.
+     *
+     * <p>The advice for members that have moved is not compared, because the command for one of
+     * them also tells the cluster where the others are.
      */
-    private String withoutNode(Finding finding) {
+    private List<String> comparedValues(Finding finding) {
+        List<String> values = new ArrayList<>(Objects.requireNonNull(finding.groupValues()));
+        if (finding.code() != FindingCode.MOVED) {
+            finding.steps()
+                    .forEach(step ->
+                            values.add(step.kind() + " " + step.deed() + " " + step.arguments()));
+        }
+        Pattern own = ownNames(finding);
+        return values.stream().map(value -> own.matcher(value).replaceAll("")).toList();
+    }
+
+    /** Returns a pattern that matches the id and any address of the finding's node. */
+    private Pattern ownNames(Finding finding) {
         String id = finding.nodes().get(0);
-        String names = Stream.concat(
+        return Pattern.compile(Stream.concat(
                         Stream.of(
                                 id,
                                 finding.evidence().getOrDefault("address", id).toString()),
@@ -148,9 +192,6 @@ public final class Causes {
                                 .flatMap(node -> Stream.of(node.address(), node.actualAddress())))
                 .sorted(Comparator.reverseOrder())
                 .map(Pattern::quote)
-                .collect(Collectors.joining("|", "(?<!\\w)(", ")(?!\\w)"));
-        String text =
-                finding.brief() + (finding.code() == FindingCode.MOVED ? "" : finding.steps());
-        return text.replaceAll(names, "");
+                .collect(Collectors.joining("|", "(?<!\\w)(", ")(?!\\w)")));
     }
 }

@@ -1,47 +1,73 @@
 package io.raftctl.diagnosis;
 
 import io.raftd.text.Step;
-
+import io.raftd.text.Steps;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A problem of a cluster, or a note on it.
+ * One problem of a cluster, or a note on it, with advice for the operator. The texts are only
+ * printed. Whatever raftctl decides about a finding, it decides by the other components.
  *
- * @param nodes the affected nodes, or empty if the finding concerns the whole cluster
+ * @param nodes the ids of the affected nodes, or none if the finding concerns the whole cluster
  * @param message a self-contained description
- * @param brief its form for places that show neither the code nor much text
- * @param next the one command that the JSON key {@code next} suggests
- * @param steps what an operator should do
- * @param evidence the supporting values by JSON key. Each is a String, Long, Boolean or list of
- *     strings.
+ * @param brief the description for places that have one line for it and do not print the code
+ * @param mayCapitalize whether the two descriptions may get a capital letter at the start of a
+ *     line. They must not if they start with a node's id.
+ * @param next the one command that {@code doctor -o json} suggests under the key {@code next}
+ * @param steps what an operator should do, one line each
+ * @param evidence the measurements that {@code doctor} prints, by JSON key. Each is a String, Long,
+ *     Boolean or list of strings.
+ * @param groupValues see {@link #groupedBy}. If it is null, the finding is reported for each node.
  */
 public record Finding(
         FindingCode code,
         List<String> nodes,
         String message,
         String brief,
+        boolean mayCapitalize,
         Step next,
         List<Step> steps,
-        Map<String, Object> evidence) {
+        Map<String, Object> evidence,
+        @Nullable List<String> groupValues) {
     public Finding {
         nodes = List.copyOf(nodes);
         evidence = Collections.unmodifiableMap(new LinkedHashMap<>(evidence));
     }
 
+    /**
+     * Creates a finding whose only advice is the command {@code next}. If it has nodes, the message
+     * is assumed to start with an id; see {@link #startingWithAWord}.
+     */
     public static Finding of(FindingCode code, List<String> nodes, String message, Step next) {
-        return new Finding(code, nodes, message, message, next, List.of(next), Map.of());
+        return new Finding(
+                code,
+                nodes,
+                message,
+                message,
+                nodes.isEmpty(),
+                next,
+                List.of(next),
+                Map.of(),
+                null);
     }
 
-    /** Creates a finding about one node. */
     public static Finding of(FindingCode code, String node, String message, Step next) {
         return of(code, List.of(node), message, next);
     }
 
-    /** Returns a copy whose advice is a manual step, followed by the suggested command. */
+    /** Returns the affected node if there is exactly one, or else null. */
+    @Nullable
+    String soleNode() {
+        return nodes.size() == 1 ? nodes.get(0) : null;
+    }
+
+    /** Returns a copy whose advice is the given step, followed by the command {@link #next}. */
     public Finding first(Step step) {
         return advising(List.of(step, next));
     }
@@ -53,9 +79,28 @@ public record Finding(
     }
 
     public Finding advising(List<Step> advice) {
-        return new Finding(code, nodes, message, brief, next, advice, evidence);
+        return new Finding(
+                code, nodes, message, brief, mayCapitalize, next, advice, evidence, groupValues);
     }
 
+    /** Returns a copy with another command as {@link #next}, and the same steps. */
+    Finding suggesting(Step command) {
+        return new Finding(
+                code, nodes, message, brief, mayCapitalize, command, steps, evidence, groupValues);
+    }
+
+    /**
+     * Returns a copy that may be reported together with the same finding on other nodes, as in "n1
+     * is 20 entries behind; likewise n2". That happens only if the given values are equal, so pass
+     * all that the texts show besides the node, such as the 20. Round amounts as the texts do. Pass
+     * nothing if the texts differ only in the node.
+     */
+    public Finding groupedBy(@Nullable Object... values) {
+        List<String> all = Arrays.stream(values).map(String::valueOf).toList();
+        return new Finding(code, nodes, message, brief, mayCapitalize, next, steps, evidence, all);
+    }
+
+    /** Returns a copy with one more item of {@link #evidence}, as do the three methods below. */
     public Finding with(String name, long number) {
         return and(name, number);
     }
@@ -75,10 +120,30 @@ public record Finding(
     private Finding and(String name, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(evidence);
         more.put(name, value);
-        return new Finding(code, nodes, message, brief, next, steps, more);
+        return new Finding(
+                code, nodes, message, brief, mayCapitalize, next, steps, more, groupValues);
     }
 
-    public Finding briefly(String text) {
-        return new Finding(code, nodes, message, text, next, steps, evidence);
+    /** Returns a copy that may be capitalized, for a message that does not start with an id. */
+    Finding startingWithAWord() {
+        return worded(message, brief, true);
+    }
+
+    /** Returns a copy with another message. The brief description stays as it is. */
+    Finding inFull(String text) {
+        return worded(text, brief, mayCapitalize);
+    }
+
+    /**
+     * Returns a copy whose brief description also has the code and the first thing to do. The
+     * warnings about TLS use it, because a monitoring system shows only that line.
+     */
+    Finding withStepInBrief() {
+        return worded(
+                message, code + ": " + message + "; " + Steps.firstLine(steps), mayCapitalize);
+    }
+
+    private Finding worded(String full, String line, boolean capital) {
+        return new Finding(code, nodes, full, line, capital, next, steps, evidence, groupValues);
     }
 }

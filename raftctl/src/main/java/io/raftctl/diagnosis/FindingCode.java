@@ -1,69 +1,70 @@
 package io.raftctl.diagnosis;
 
-import static io.raftctl.diagnosis.Traits.Role.FAULT;
-import static io.raftctl.diagnosis.Traits.Role.OUTCOME;
-import static io.raftctl.diagnosis.Traits.Role.SYMPTOM;
-import static io.raftctl.diagnosis.Traits.error;
-import static io.raftctl.diagnosis.Traits.note;
-import static io.raftctl.diagnosis.Traits.warning;
+import static io.raftctl.diagnosis.FindingDefinition.Role.FAULT;
+import static io.raftctl.diagnosis.FindingDefinition.Role.OUTCOME;
+import static io.raftctl.diagnosis.FindingDefinition.Role.SYMPTOM;
+import static io.raftctl.diagnosis.FindingDefinition.error;
+import static io.raftctl.diagnosis.FindingDefinition.note;
+import static io.raftctl.diagnosis.FindingDefinition.warning;
 
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Reason.Code;
-import io.raftd.text.Step;
 import java.util.Arrays;
 
 /**
- * The table of all kinds of finding, with their {@link Traits}. A kind can be explained only by one
- * above it. Scripts depend on the names, so they must never change.
+ * The table of all kinds of finding, that is, of the problems and notes that raftctl can report.
+ * Each row gives the severity, and says how the kind relates to others; {@link FindingDefinition}
+ * explains the methods.
+ *
+ * <p>The order matters, because a finding can be explained only by a kind above its own. Scripts
+ * depend on the names, so they must never change.
  */
 public enum FindingCode {
     /** Replicas differ at the same log index. */
-    DIVERGED(error().as(FAULT).from(Code.DIVERGED, ProblemAdvice::diverged)),
+    DIVERGED(error().as(FAULT).from(Code.DIVERGED, ReasonFinding::diverged)),
     /** One term has two leaders, which violates Raft's safety. */
     TWO_LEADERS(error()),
-    /** No node answers. Only the dashboard shows this, because the verbs fail instead. */
+    /**
+     * No node answers. Only views that keep polling show this, such as the dashboard. A single
+     * command fails instead.
+     */
     NO_ANSWER(error()),
-    NOT_FORMED(
-            error().from(Code.NOT_FORMED, ProblemAdvice::notFormed).next("status", "-o", "wide")),
+    NOT_FORMED(error().from(Code.NOT_FORMED, ReasonFinding::notFormed)),
 
-    DIRECTORY_LOST(error().as(FAULT).from(Code.DIRECTORY_LOST, ProblemAdvice::lostData)),
-    /** A node has a member's node id but not that member's data directory. */
+    DIRECTORY_LOST(error().as(FAULT).from(Code.DIRECTORY_LOST, ReasonFinding::lostData)),
+    /** A member has come back with an empty data directory, so it has lost its log and vote. */
     LOST_DISK(warning().as(FAULT)),
-    DAMAGED(warning().as(FAULT).from(Code.DAMAGED, ProblemAdvice::damaged)),
-    /** A member's actual address differs from its configured address. */
+    DAMAGED(warning().as(FAULT).from(Code.DAMAGED, ReasonFinding::damaged)),
+    /** A member runs at another address than the Raft configuration has for it. */
     MOVED(warning().as(FAULT)),
     /** A replica that was removed still runs. */
     REMOVED_ANSWERS(warning()),
     UNREACHABLE(warning()
             .as(FAULT)
-            .from(Code.UNREACHABLE, ProblemAdvice::unreachable)
+            .from(Code.UNREACHABLE, ReasonFinding::unreachable)
             .dueTo(LOST_DISK, MOVED, REMOVED_ANSWERS)),
     /** The members form sides that cannot reach each other. */
     NETWORK_SPLIT(warning().as(FAULT)),
-    /** Several links are broken, but do not divide the members. */
+    /** Several connections between members are broken, but others still join them all. */
     BROKEN_LINKS(warning().as(FAULT)),
     /** A node has no connection to one of its peers. */
     NO_CONNECTION(warning().as(FAULT).from(Code.NO_CONNECTION)),
-    /** A node raises an alarm, such as NO_SPACE. */
+    /** A node reports a full disk, or an alarm that this release of raftctl does not know. */
     ALARM(error().as(FAULT).from(Code.ALARM)),
     DISK_STALLED(error().as(FAULT).from(Code.DISK_STALLED)),
-    FILES_LOST(error().as(FAULT).from(Code.FILES_LOST, ProblemAdvice::lostData)),
-    REBUILDING(warning().as(FAULT).from(Code.REBUILDING, ProblemAdvice::behind)),
-    LOW_DISK(warning()
-            .from(Code.LOW_DISK, ProblemAdvice::lowDisk)
-            .lasting()
-            .next(reason -> Step.run("log", "stats", "--node", String.valueOf(reason.node())))
-            .dueTo(ALARM)),
+    FILES_LOST(error().as(FAULT).from(Code.FILES_LOST, ReasonFinding::lostData)),
+    REBUILDING(warning().as(FAULT).from(Code.REBUILDING, ReasonFinding::rebuilding)),
+    LOW_DISK(warning().from(Code.LOW_DISK, ReasonFinding::lowDisk).lasting().dueTo(ALARM)),
     SLOW_DISK(warning().as(FAULT).dueTo(DISK_STALLED)),
 
     /** The leader does not hear from a member. */
-    CUT_OFF(warning().as(SYMPTOM).from(Code.CUT_OFF, ProblemAdvice::cutOff)),
+    CUT_OFF(warning().as(SYMPTOM).from(Code.CUT_OFF, ReasonFinding::cutOff)),
     /** A lagging member makes no progress. */
-    STALLED(warning().as(SYMPTOM).from(Code.STALLED, ProblemAdvice::stalled)),
+    STALLED(warning().as(SYMPTOM).from(Code.STALLED, ReasonFinding::stalled)),
     TRANSFER_STALLED(warning().as(SYMPTOM)),
-    /** A node works on one large entry, or has no time for a read. */
-    BUSY(warning().as(SYMPTOM).from(Code.BUSY, ProblemAdvice::busy)),
-    LAGGING(warning().as(SYMPTOM).from(Code.LAGGING, ProblemAdvice::behind)),
+    /** A node takes seconds to apply one large entry, or the leader has no time for a read. */
+    BUSY(warning().as(SYMPTOM).from(Code.BUSY, ReasonFinding::busy)),
+    LAGGING(warning().as(SYMPTOM).from(Code.LAGGING, ReasonFinding::lagging)),
     /** A node still acts as the leader of an older term. */
     OLD_LEADER(warning().as(SYMPTOM)),
     /** A member's term differs from the leader's. */
@@ -84,18 +85,14 @@ public enum FindingCode {
     NOT_COMPARED(note().as(SYMPTOM)),
     JOURNAL_UNREAD(note().as(SYMPTOM)),
 
-    NO_QUORUM(error().as(OUTCOME).from(Code.NO_QUORUM, ProblemAdvice::noLeader)),
-    NO_LEADER(error().as(OUTCOME).from(Code.NO_LEADER, ProblemAdvice::noLeader)),
+    NO_QUORUM(error().as(OUTCOME).from(Code.NO_QUORUM, ReasonFinding::noQuorum)),
+    NO_LEADER(error().as(OUTCOME).from(Code.NO_LEADER, ReasonFinding::noLeader)),
     /** The disk is full on the leader or on too many followers. */
-    WRITES_REFUSED(error().as(OUTCOME)
-            .from(Code.WRITES_REFUSED, ProblemAdvice::writesRefused)
-            .next("log", "stats")),
+    WRITES_REFUSED(error().as(OUTCOME).from(Code.WRITES_REFUSED, ReasonFinding::writesRefused)),
     /** There is a leader, but too few voters store its entries. */
-    WRITES_STALLED(error().as(OUTCOME)
-            .from(Code.WRITES_STALLED, ProblemAdvice::askDoctor)
-            .next("status", "-o", "wide")),
+    WRITES_STALLED(error().as(OUTCOME).from(Code.WRITES_STALLED, ReasonFinding::writesStalled)),
     /** A leader exists but does not serve linearizable reads. */
-    NOT_SERVING(error().as(OUTCOME).from(Code.NOT_SERVING, ProblemAdvice::notServing)),
+    NOT_SERVING(error().as(OUTCOME).from(Code.NOT_SERVING, ReasonFinding::notServing)),
     /** The cluster loses its quorum if one more voter fails. */
     NO_SPARE(warning().as(OUTCOME).dueTo(LOW_DISK)),
     /** A membership change is stuck in its joint configuration. */
@@ -103,21 +100,24 @@ public enum FindingCode {
     /** The term rose between polls, so elections are in progress. */
     TERM_RISES(warning().as(OUTCOME)),
 
-    KEEPS_FAILING(warning().from(Code.KEEPS_FAILING, ProblemAdvice::keepsFailing)),
-    /** The autopilot cannot take a step until a person acts. */
+    KEEPS_FAILING(warning().from(Code.KEEPS_FAILING, ReasonFinding::keepsFailing)),
+    /** The autopilot, with which the leader adds and repairs members, needs a person to act. */
     AUTOPILOT_BLOCKED(warning()),
-    /** The nodes of a --bootstrap list could found a second cluster beside this one. */
+    /**
+     * If the nodes named in a {@code --bootstrap} option all lost their disks, they would form a
+     * second cluster, while the other voters still have a quorum in this one.
+     */
     STALE_BOOTSTRAP(warning()),
     /** The leader changed often in the last ten minutes. */
     UNSTABLE_LEADERSHIP(warning()),
     /** The cluster loses its quorum if one particular host fails. */
     HOST_HOLDS_QUORUM(warning()),
-    OTHER_CLUSTER(warning().from(Code.OTHER_CLUSTER, ProblemAdvice::otherCluster)),
+    OTHER_CLUSTER(warning().from(Code.OTHER_CLUSTER, ReasonFinding::otherCluster)),
     /** A node has this cluster's id but is not in the configuration. */
     NO_MEMBER(warning()),
     CLOCK_OFFSET(warning()),
     BACKUP_OVERDUE(
-            warning().from(Code.BACKUP_OVERDUE, ProblemAdvice::backupOverdue).lasting()),
+            warning().from(Code.BACKUP_OVERDUE, ReasonFinding::backupOverdue).lasting()),
     CERTIFICATE_EXPIRES(warning().from(Code.CERTIFICATE_EXPIRES).lasting()),
     CERTIFICATE_UNUSABLE(warning().from(Code.CERTIFICATE_UNUSABLE).lasting()),
     ACCEPTS_PLAIN(warning().from(Code.ACCEPTS_PLAIN).lasting()),
@@ -125,33 +125,33 @@ public enum FindingCode {
     CERTIFICATE_CONSTRAINT(warning().from(Code.CERTIFICATE_CONSTRAINT).lasting()),
     RELOAD_FAILED(warning().from(Code.RELOAD_FAILED).lasting()),
     RULE_MATCHES_NOTHING(warning().from(Code.RULE_MATCHES_NOTHING).lasting()),
-    SNAPSHOT_DAMAGED(warning().from(Code.SNAPSHOT_DAMAGED).lasting().next("status", "-o", "wide")),
+    SNAPSHOT_DAMAGED(warning()
+            .from(Code.SNAPSHOT_DAMAGED, ReasonFinding::snapshotDamaged)
+            .lasting()),
     /**
      * The state machine's data is near its size limit, or the heap cannot hold a second copy of the
      * data.
      */
-    STATE_SIZE(warning()
-            .from(Code.STATE_SIZE, ProblemAdvice::stateSize)
-            .lasting()
-            .next("status", "-o", "wide")),
+    STATE_SIZE(warning().from(Code.STATE_SIZE, ReasonFinding::stateSize).lasting()),
     /** Clients use most of a node's connections, or of its memory for requests or watches. */
     POOL_NEARLY_FULL(warning()),
-    HISTORY_SHORT(warning()
-            .from(Code.HISTORY_SHORT, ProblemAdvice::historyShort)
-            .lasting()
-            .next("status", "-o", "wide")),
-    /** For want of room, no node keeps its log for as long as --keep-log asks. */
+    HISTORY_SHORT(
+            warning().from(Code.HISTORY_SHORT, ReasonFinding::historyShort).lasting()),
+    /** No node has the disk space to keep old log entries for as long as --keep-log asks. */
     REACH_SHORT(warning().dueTo(LOW_DISK)),
-    /** A node cannot archive, because its folders are on different file systems. */
+    /**
+     * A node cannot move old log files into its archive folder, because that is on another file
+     * system. It deletes them instead.
+     */
     ARCHIVE_APART(warning()),
     STORAGE_FAULT(warning()
             .dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK, SLOW_DISK)),
     VERSIONS_DIFFER(warning()),
-    /** Injected faults are in effect on a node. */
+    /** A node drops messages or delays its disk on purpose, as a test has told it to. */
     FAULTS_INJECTED(warning().dueTo(NETWORK_SPLIT)),
-    /** Part of a node's event journal is unreadable. */
+    /** Part of the file in which a node records its events, such as elections, is unreadable. */
     JOURNAL_FLAWED(warning()),
-    /** The cluster was upgraded, and its feature level waits to be raised. */
+    /** The nodes were upgraded, but the cluster has not been told to use the newer data formats. */
     FEATURE_LEVEL(note()),
     /** Authentication is on, but the nodes do not use TLS. */
     PLAIN_PASSWORDS(note()),
@@ -166,32 +166,36 @@ public enum FindingCode {
     FORMING(note()),
     /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(note()),
-    /** Several writes in the last ten minutes were slow for the same reason. */
+    /** Several writes in the last ten minutes were slow at the same stage, such as the fsync. */
     SLOW_WRITES(note()),
     /** Fault injection is enabled, so any client can inject faults. */
     FAULT_INJECTION(note());
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes a row once it is in the table
-    final Traits traits;
+    final FindingDefinition definition;
 
-    FindingCode(Traits traits) {
-        this.traits = traits;
+    FindingCode(FindingDefinition definition) {
+        this.definition = definition;
     }
 
+    /** Returns the kind that stands for a problem which the client library has reported. */
     public static FindingCode of(Reason reason) {
         return Arrays.stream(values())
-                .filter(kind -> kind.traits.reason == reason.code())
+                .filter(kind -> kind.definition.reason == reason.code())
                 .findFirst()
                 .orElseThrow();
     }
 
     public Severity severity() {
-        return traits.severity;
+        return definition.severity;
     }
 
-    /** Returns whether the problem neither ends by itself nor stops the cluster. */
+    /**
+     * Returns whether the problem neither ends by itself nor stops the cluster, so that there is no
+     * point in waiting for it to end.
+     */
     public boolean isLasting() {
-        return traits.lasting;
+        return definition.lasting;
     }
 
     /** Returns whether replicas have, or may develop, conflicting histories. */

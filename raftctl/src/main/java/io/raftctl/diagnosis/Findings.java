@@ -19,23 +19,50 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The findings that one poll shows.
+ * Collects the findings of one poll of a cluster: its problems, each with advice. They have two
+ * sources. The client library lists "reasons" why the polled {@code view} is unhealthy, and raftctl
+ * applies its own {@link Rules}.
  *
- * @param hasKeys whether the advice may name the dashboard's keys
+ * @param ofRules what those rules have found in the view
+ * @param hasKeys whether the advice is for the dashboard, and may tell the user to press a key
  * @param silentMs gives the time since a node last answered, or null if that is unknown
  */
 public record Findings(
-        ClusterView view, boolean hasKeys, Function<NodeView, @Nullable Long> silentMs) {
+        ClusterView view,
+        List<Finding> ofRules,
+        boolean hasKeys,
+        Function<NodeView, @Nullable Long> silentMs) {
     public Findings(ClusterView view) {
         this(view, false, node -> null);
     }
 
-    /** Returns why the cluster is not healthy, the worst first. */
+    public Findings(
+            ClusterView view, boolean hasKeys, Function<NodeView, @Nullable Long> silentMs) {
+        this(view, Rules.apply(view), hasKeys, silentMs);
+    }
+
+    /** Returns the findings grouped by their root cause, the worst group first. */
     public List<Cause> causes() {
         return Causes.of(view, all());
     }
 
-    /** Returns a line for each cause that concerns this node. */
+    /**
+     * Returns the short lines that {@code raftctl health} prints. What a rule has found is followed
+     * by the first thing to do about it.
+     */
+    public List<String> summary() {
+        List<String> lines = new ArrayList<>();
+        for (Cause cause : causes()) {
+            lines.addAll(cause.summary());
+            String step = Steps.firstLine(cause.steps());
+            if (step != null && ofRules.contains(cause.root())) {
+                lines.add("  " + step);
+            }
+        }
+        return lines;
+    }
+
+    /** Returns a one-line description of each root cause that is found on this node. */
     public List<String> about(String node) {
         return causes().stream()
                 .filter(cause -> cause.nodes().contains(node))
@@ -43,18 +70,23 @@ public record Findings(
                 .toList();
     }
 
-    /** Returns the reasons of {@code health} and what explains them, or nothing if it has none. */
+    /** Returns all findings, ungrouped. A healthy cluster has none, or only notes. */
     public List<Finding> all() {
         if (!view.isAnswered()) {
             return List.of(noAnswer());
         }
         if (view.reasons().isEmpty()) {
-            return List.of();
+            return ofRules;
         }
-        List<Finding> all = new ArrayList<>(ofReasons());
+        List<Finding> all = new ArrayList<>(ofRules);
+        ofReasons(false, ClusterView.DEFAULT_MAX_LAG).forEach(all::add);
         all.addAll(LinkFindings.of(view, view.brokenLinks()));
+        // A member may seem unreachable because it has moved, has lost its disk, or an old copy
+        // runs in
+        // its place. Add such findings only for the nodes that a reason is about.
         Stream.concat(AddressFindings.of(view).stream(), NonMemberFindings.of(view).stream())
-                .filter(finding -> FindingCode.UNREACHABLE.traits.causes.contains(finding.code()))
+                .filter(finding ->
+                        FindingCode.UNREACHABLE.definition.causes.contains(finding.code()))
                 .filter(finding -> view.reasons().stream()
                         .anyMatch(reason -> finding.nodes().get(0).equals(reason.node())))
                 .forEach(all::add);
@@ -63,45 +95,26 @@ public record Findings(
     }
 
     /**
-     * Returns a finding for each reason, except for broken links, which {@link LinkFindings} has.
+     * Returns the findings of the reasons and the rules, with the longer wording of {@code doctor}.
+     * That command looks for broken links, moved members and non-members itself.
+     *
+     * @param maxLag the number of entries by which a voter was allowed to lag
      */
-    public List<Finding> ofReasons() {
+    public List<Finding> inDetail(long maxLag) {
+        return Stream.concat(ofReasons(true, maxLag), ofRules.stream()).toList();
+    }
+
+    /** Leaves out broken links, because {@link LinkFindings} can sum up several of them. */
+    private Stream<Finding> ofReasons(boolean inDetail, long maxLag) {
         return view.reasons().stream()
                 .filter(reason -> reason.code() != Reason.Code.NO_CONNECTION)
-                .map(this::of)
-                .toList();
+                .map(reason -> new ReasonFinding(this, reason, inDetail, maxLag).create());
     }
 
-    private Finding of(Reason reason) {
-        FindingCode code = FindingCode.of(reason);
-        List<Step> steps = code.traits.advice.apply(new ProblemAdvice(this, view, reason));
-        Step next = code.traits.next == null
-                ? firstCommand(reason, steps)
-                : code.traits.next.apply(reason);
-        // A monitoring system shows only this line, so a warning on TLS brings its remedy along.
-        String brief = reason.code().isTlsWarning()
-                ? code + ": " + reason.message() + "; " + Steps.firstLine(steps)
-                : reason.message();
-        return Finding.of(code, Stream.ofNullable(reason.node()).toList(), message(reason), next)
-                .advising(steps)
-                .briefly(brief);
-    }
-
-    private String message(Reason reason) {
-        NodeView node = MemberLookup.subject(view, reason);
-        return node != null && !node.isReachable() && node.witness() == null
-                ? node.name() + " (" + node.address() + ") is unreachable: " + node.error()
-                : reason.message();
-    }
-
-    private static Step firstCommand(Reason reason, List<Step> steps) {
-        List<String> first = Steps.firstCommand(steps);
-        List<String> words =
-                first.isEmpty() ? List.of("wait", "caught-up=" + reason.node()) : first;
-        return words.get(0).equals("wait") ? Step.run(words, "--timeout", "10m") : Step.run(words);
-    }
-
-    /** Returns a warning if voters have failed and one more would stop all writes, or else null. */
+    /**
+     * Returns a warning if the cluster still works, but has lost so many voters or links that one
+     * more failure would stop all writes. Otherwise returns null.
+     */
     public @Nullable Finding noSpare() {
         Quorum quorum = view.quorum();
         int usable = view.usableVoters().size();
@@ -121,6 +134,7 @@ public record Findings(
                 .advising(untilSpare());
     }
 
+    /** Returns the advice on which nodes not to stop until the cluster can lose one again. */
     private List<Step> untilSpare() {
         List<NodeView> usable = view.usableVoters();
         List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
@@ -170,7 +184,9 @@ public record Findings(
                 .advising(steps);
     }
 
-    /** Returns the lines that follow the list of problems during an outage. */
+    /**
+     * Returns remarks to print below the list of problems if no node answers or the quorum is lost.
+     */
     public List<Step> notes() {
         if (!view.isAnswered()) {
             boolean silent = view.nodes().stream()

@@ -18,9 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with an empty data directory, which waits to be added to a cluster.
+ * A joiner: a running node with an empty data directory, which waits to be added to a cluster. It
+ * is either a new machine, or a member that has lost its disk and was started again under its old
+ * id.
  *
- * @param stateLimit the largest state that it can hold, in bytes, or 0 if that is unknown
+ * @param diskId the random id of its data directory, which tells it from a member with the same id
+ * @param stateLimit the largest replicated state that it can hold, in bytes, or 0 if that is
+ *     unknown
  */
 public record JoinerView(String id, String diskId, String address, long stateLimit) {
     public static JoinerView of(Joiner joiner) {
@@ -32,8 +36,8 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns those that have answered, and those that only members know of. None of them seeks
-     * another cluster.
+     * Returns all joiners: those that have answered raftctl, and those that a member reports
+     * because they have contacted it. Nodes whose options point to another cluster are left out.
      */
     public static List<JoinerView> all(ClusterView view) {
         Map<String, JoinerView> byDisk = new LinkedHashMap<>();
@@ -61,7 +65,10 @@ public record JoinerView(String id, String diskId, String address, long stateLim
         return List.copyOf(byDisk.values());
     }
 
-    /** Returns the joiner that answers under the name of a member that does not, or null. */
+    /**
+     * Returns the joiner that has the id of this member, if the member itself does not answer. That
+     * means that the member has lost its disk. Otherwise returns null.
+     */
     public static @Nullable JoinerView inPlaceOf(NodeView member, ClusterView view) {
         return member.isReachable()
                 ? null
@@ -72,7 +79,9 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns whether this disk has answered in the place of a member, which then stands for both.
+     * Returns whether this disk id belongs to a joiner that has answered, and has the id of a
+     * member that has not. Tables then show only the member's row, so that the id does not appear
+     * twice.
      */
     public static boolean standsIn(@Nullable String diskId, ClusterView view) {
         return view.nodes().stream()
@@ -83,12 +92,18 @@ public record JoinerView(String id, String diskId, String address, long stateLim
                         .anyMatch(each -> each.diskId.equals(diskId));
     }
 
-    /** Returns whether it has this member's id, or else its address. */
+    /**
+     * Returns whether this joiner has the member's id or address, so that it cannot simply be
+     * added.
+     */
     public boolean collidesWith(NodeView member) {
         return id.equals(member.id()) || address.equals(member.address());
     }
 
-    /** Returns the learners that must go before it can join, because they are no longer there. */
+    /**
+     * Returns the learners that must be removed before this joiner can be added: those that have
+     * its id or address, but another data directory, and no longer run.
+     */
     public List<NodeView> supersededLearners(ClusterView view) {
         return view.members().stream()
                 .filter(member -> member.isLearner()
@@ -101,7 +116,9 @@ public record JoinerView(String id, String diskId, String address, long stateLim
                 .toList();
     }
 
-    /** Says why the data would not fit, or returns null. */
+    /**
+     * Returns a sentence if this joiner has too little memory for the cluster's data, or else null.
+     */
     public @Nullable String sizeProblem(ClusterView view) {
         StateSize size = StateSize.of(view);
         return size == null
@@ -109,6 +126,7 @@ public record JoinerView(String id, String diskId, String address, long stateLim
                 : new Capacity(size.bytes(), size.limit()).problem(id, stateLimit);
     }
 
+    /** Returns whether the status is that of a joiner whose disk has no space for a log. */
     public static boolean hasFullDisk(Status node) {
         return node.getCluster().isEmpty()
                 && node.getAlarmsList().contains(AlarmCode.NO_SPACE.word());
@@ -132,7 +150,7 @@ public record JoinerView(String id, String diskId, String address, long stateLim
                 id);
     }
 
-    /** Returns the waiting nodes that have neither the id nor the address of a member. */
+    /** Returns the joiners that have neither the id nor the address of a member. */
     public static List<JoinerView> newcomers(ClusterView view) {
         return all(view).stream()
                 .filter(joiner -> view.members().stream().noneMatch(joiner::collidesWith))

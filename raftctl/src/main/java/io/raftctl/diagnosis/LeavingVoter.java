@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A node that the newest configuration has removed, while a member's older one still has it as a
- * voter. An election may need it, for example if no other node has the newest configuration.
+ * A voter whose removal has not reached all members: the newest configuration no longer has it, but
+ * some member still uses an older configuration in which it votes. An election may then need this
+ * node, for example if it is the only one that has the newest configuration in its log.
  *
- * @param hasMoved whether such a member has it at an address that it has left
- * @param isApart whether a link between it and a member is broken
+ * @param hasMoved whether that older configuration has it at an address that it has left
+ * @param isApart whether a connection between it and a member is broken
  */
 public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
-    /** Returns the leaving voters that answer. */
+    /** Returns all such nodes among those that have answered the poll. */
     public static List<LeavingVoter> of(ClusterView view) {
         List<Status> members = view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))
@@ -49,7 +50,10 @@ public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
                 .anyMatch(link -> link.getDisk().equals(to.getDisk()));
     }
 
-    /** Returns the steps that connect it with the members again. */
+    /**
+     * Returns the advice that connects this node with the members again, so that they can elect a
+     * leader.
+     */
     List<Step> reconnect() {
         String id = node.name();
         Step network = Step.deed(

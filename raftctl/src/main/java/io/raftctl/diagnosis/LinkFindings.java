@@ -14,16 +14,23 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the broken links between members that answer, one by one and as a whole. */
+/**
+ * Reports members that answer raftctl, but cannot connect to each other. A link is the connection
+ * that one member opens to another, so each pair of members has two, and one may fail alone.
+ */
 public final class LinkFindings {
     private LinkFindings() {}
 
-    /** Returns a finding for each pair of nodes, and a summary for a split or several links. */
+    /**
+     * Returns a finding for each pair of nodes with a broken link. If the links divide the cluster,
+     * or several pairs are affected, it adds a summary, under which those pairs are later grouped.
+     */
     public static List<Finding> of(ClusterView view, List<BrokenLink> links) {
         List<Finding> findings = new ArrayList<>();
         for (BrokenLink link : links) {
             boolean oneWay = links.stream().noneMatch(link::isReverseOf);
-            // AddressFindings reports a member that has moved, once for all its links.
+            // If the target has moved, every link to its old address fails. AddressFindings reports
+            // that move once, so these links are left out.
             boolean moved = link.misdirected() && MemberLookup.newAddress(view, link.to()) != null;
             boolean twice = link.from().name().compareTo(link.to().name()) > 0
                     && links.stream()
@@ -51,7 +58,8 @@ public final class LinkFindings {
         MemberAdvice advice = new MemberAdvice(view);
         List<Step> steps = advice.link(link);
         if (steps.isEmpty() && hasOldMembers(view, link.from())) {
-            // It learns the address from the log.
+            // The node calls an old address because its configuration is out of date. It learns the
+            // new one as soon as it catches up with the log.
             steps = advice.behind(link.from().name());
         }
         return Finding.of(
@@ -79,13 +87,16 @@ public final class LinkFindings {
                 && node.status().getConfigIndex() < newest;
     }
 
-    /** Returns whether the summary {@code whole} covers the finding for a single link. */
+    /** Returns whether {@code whole} is a summary of several links that includes the given one. */
     static boolean includes(Finding whole, Finding link) {
         return link.code() == FindingCode.NO_CONNECTION
                 && whole.evidence().get("links") instanceof List<?> pairs
                 && pairs.contains(pair(link.nodes().stream()));
     }
 
+    /**
+     * Returns the pairs of nodes that the links connect, such as "n1/n2", without their direction.
+     */
     static List<String> pairs(List<BrokenLink> links) {
         return links.stream()
                 .map(link -> pair(Stream.of(link.from().name(), link.to().name())))
@@ -98,6 +109,10 @@ public final class LinkFindings {
         return ends.sorted().collect(Collectors.joining("/"));
     }
 
+    /**
+     * Sums up broken links that do not divide the cluster. Nodes that fail to reach the same
+     * targets share a clause, as in "n1 and n2 cannot connect to n3".
+     */
     private static Finding several(ClusterView view, List<BrokenLink> links) {
         List<String> ends =
                 names(links.stream().flatMap(link -> Stream.of(link.from(), link.to())));
@@ -109,14 +124,18 @@ public final class LinkFindings {
             sources.computeIfAbsent(targets, unused -> new ArrayList<>()).add(from);
         }
         List<String> clauses = new ArrayList<>();
-        sources.forEach((to, from) -> {
+        boolean startsWithAWord = false;
+        for (Map.Entry<List<String>, List<String>> group : sources.entrySet()) {
+            List<String> to = group.getKey();
+            List<String> from = group.getValue();
             if (!to.equals(sources.get(from))) {
                 clauses.add(Phrases.and(from) + " cannot connect to " + Phrases.or(to));
             } else if (from.get(0).compareTo(to.get(0)) < 0) {
+                startsWithAWord |= clauses.isEmpty();
                 clauses.add("no link works between " + String.join(" ", from) + " and "
                         + String.join(" ", to));
             }
-        });
+        }
         List<String> bridges = names(view.members().stream()
                 .filter(node -> node.isReachable()
                         && view.brokenLinks().stream()
@@ -137,13 +156,14 @@ public final class LinkFindings {
                         ? "check the firewall in front of " + target.actualAddress()
                         : "check the network and the firewalls between them",
                 ends));
-        return Finding.of(
+        Finding finding = Finding.of(
                         FindingCode.BROKEN_LINKS,
                         ends,
                         String.join("; ", clauses),
                         Step.run("status", "-o", "wide"))
                 .advising(steps)
                 .with("links", pairs(links));
+        return startsWithAWord ? finding.startingWithAWord() : finding;
     }
 
     static List<String> names(Stream<NodeView> nodes) {

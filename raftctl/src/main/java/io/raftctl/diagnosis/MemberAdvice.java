@@ -1,6 +1,7 @@
 package io.raftctl.diagnosis;
 
 import io.raftd.client.Contact.Obstacle;
+import io.raftd.client.view.AutopilotTask;
 import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
@@ -11,21 +12,30 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.SystemErrors;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the steps for members that are missing, have moved or have lost their disks. It advises a
- * change of members only if the leader would accept it now. Otherwise it gives no step, because
- * another problem must be solved first.
+ * Chooses what an operator should do about members that are missing, have moved or have lost their
+ * disks. The advice is a list of steps, each of which is one line and may end in a raftctl command.
+ *
+ * <p>A change of members is advised only if the leader would accept it now. Otherwise the list is
+ * empty, because another problem must be solved first. A <em>joiner</em> is a running node with an
+ * empty data directory, which waits to be added. The <em>autopilot</em> is the leader's optional
+ * feature that adds and repairs members by itself. While it does so, the advice is to wait.
+ *
+ * @param view the statuses that the nodes gave in one poll
  */
 public record MemberAdvice(ClusterView view) {
     /**
-     * The step for a node that answers BUSY. Its refusal names the limit, and who has reached it.
+     * The advice for a node that has too many clients to answer. It names no details, because the
+     * error that is printed before it says which limit was reached, and by whom.
      */
     public static final Step WHEN_BUSY =
             Step.of("end the clients that crowd it, or ask again from another host");
@@ -33,16 +43,20 @@ public record MemberAdvice(ClusterView view) {
     /** A node that has answered the leader within this time is still running. */
     private static final long RUNNING_MS = 500;
 
-    /** With this many working voters, the cluster still survives a failure after a removal. */
+    /**
+     * Removing a dead voter is advised only if this many others work, so that the cluster can still
+     * lose one afterwards.
+     */
     private static final int ENOUGH_VOTERS = 3;
 
+    /** Returns whether the leader would accept a change of members now, and could commit it. */
     boolean canChange() {
         return view.hasCommittedMembers()
                 && view.health() != Health.UNAVAILABLE
                 && view.voters().canCommit();
     }
 
-    /** Returns whether a quorum would work if the members found each other. */
+    /** Returns whether enough voters run to commit, once they know each other's addresses. */
     private boolean couldCommit() {
         return view.voters()
                         .surplus(node -> MemberLookup.canVote(view, node)
@@ -52,13 +66,9 @@ public record MemberAdvice(ClusterView view) {
 
     /** Returns the advice to wait if the node runs and the autopilot is repairing it, or null. */
     private @Nullable List<Step> byAutopilot(String id) {
-        boolean runs = view.nodes().stream()
-                .anyMatch(node -> id.equals(node.id()) && (node.isReachable() || node.isUp()));
         boolean lags =
                 view.allCalled(id).stream().anyMatch(node -> view.fitness(node) == Fitness.LAGGING);
-        return view.autopilotTasks().stream()
-                .filter(task -> runs && task.node().equals(id) && task.state().isUnderWay())
-                .findFirst()
+        return repairOf(id)
                 .map(task -> Stream.concat(
                                 Stream.of(
                                         Step.note(task.sentence() + "."),
@@ -66,6 +76,34 @@ public record MemberAdvice(ClusterView view) {
                                 lags ? Stream.of(ifStillBehind(id)) : Stream.empty())
                         .toList())
                 .orElse(null);
+    }
+
+    private Optional<AutopilotTask> repairOf(String id) {
+        boolean runs = view.nodes().stream()
+                .anyMatch(node -> id.equals(node.id()) && (node.isReachable() || node.isUp()));
+        return view.autopilotTasks().stream()
+                .filter(task -> runs && task.node().equals(id) && task.state().isUnderWay())
+                .findFirst();
+    }
+
+    /**
+     * Returns the values that the advice for this node may quote: what the autopilot does for it,
+     * and its size limit if it is too small to join. Two nodes share one piece of advice only if
+     * these are equal.
+     */
+    List<Object> adviceValues(String id) {
+        List<Object> values = new ArrayList<>();
+        repairOf(id)
+                .ifPresent(task -> Collections.addAll(
+                        values,
+                        task.action(),
+                        task.state(),
+                        task.reason(),
+                        (task.waitMs() + 999) / 1000));
+        JoinerView.all(view).stream()
+                .filter(joiner -> joiner.id().equals(id) && joiner.sizeProblem(view) != null)
+                .forEach(joiner -> values.add(Phrases.size(joiner.stateLimit())));
+        return values;
     }
 
     /** Returns the steps for a damaged log, or none while no leader could supply a new one. */
@@ -81,7 +119,8 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the step that tells the cluster where a member is. It needs a quorum, but no leader.
+     * Returns the command that gives the cluster the new address of a member, or no step if it
+     * would not help now. The command also works without a leader, as long as a quorum is running.
      */
     public List<Step> moved(NodeView member, String address) {
         List<Step> wait = byAutopilot(member.name());
@@ -97,7 +136,9 @@ public record MemberAdvice(ClusterView view) {
                 : canChange() && !address.equals(member.address());
         List<NodeView> lasting = view.voters().current();
         if (helps && member.isVoter() && !lasting.contains(member)) {
-            // The next leader may remove it at once. Any update tells the nodes all addresses.
+            // A change of members is removing this voter, and the next leader may complete that at
+            // once, so a command that names it could fail. Name a voter that stays instead: any
+            // update also tells the nodes where all others are.
             return lasting.stream()
                     .filter(NodeView::isReachable)
                     .limit(1)
@@ -115,7 +156,10 @@ public record MemberAdvice(ClusterView view) {
                 : List.of();
     }
 
-    /** Returns the steps for a member that others try at an address that it has left, or null. */
+    /**
+     * Returns the steps if an outdated address keeps this member from the others: it has moved, or
+     * it calls a peer that has moved. Otherwise returns null.
+     */
     @Nullable
     List<Step> ifMoved(NodeView member) {
         String address = MemberLookup.newAddress(view, member);
@@ -140,6 +184,11 @@ public record MemberAdvice(ClusterView view) {
                         link.to().name()));
     }
 
+    /**
+     * Returns the steps towards an election. If enough voters run, they must find each other. If
+     * not, the stopped ones must be started. Recovery from lost logs is only mentioned as a last
+     * resort.
+     */
     List<Step> noLeader() {
         int votes = MemberLookup.missingVotes(view);
         if (votes == 0) {
@@ -203,7 +252,10 @@ public record MemberAdvice(ClusterView view) {
         return start(List.of(node), "that host").thenRun("wait", "caught-up=" + node.name());
     }
 
-    /** Returns the step that starts the nodes, or restarts them if they are silent and may hang. */
+    /**
+     * Returns the step that starts the nodes. It says "restart" if one of them has timed out rather
+     * than refused the connection, because its process may hang.
+     */
     private static Step start(List<NodeView> nodes, String where) {
         List<String> ids = nodes.stream().map(NodeView::name).toList();
         boolean silent =
@@ -211,10 +263,16 @@ public record MemberAdvice(ClusterView view) {
         return Step.deed(Deed.START, (silent ? "restart" : "start") + " raftd on " + where, ids);
     }
 
-    /** Returns the steps for a missing member. They replace it only if it {@code mayBeLost}. */
+    /**
+     * Returns the steps for a member that does not answer raftctl.
+     *
+     * @param mayBeLost whether it has been silent for so long that the advice should also say how
+     *     to replace it
+     */
     public List<Step> unreachable(NodeView node, boolean mayBeLost) {
         String id = node.name();
-        // The autopilot waits for a learner that is down, but does not start it.
+        // If the autopilot has a task for this very node, it only waits for the node to come back.
+        // It cannot start a process, so the operator must not be told to wait too.
         boolean isAwaited = view.autopilotTasks().stream()
                 .anyMatch(task -> Objects.equals(task.diskId(), node.diskId())
                         && task.address().equals(node.address()));
@@ -274,7 +332,10 @@ public record MemberAdvice(ClusterView view) {
         return steps;
     }
 
-    /** Returns whether a member runs 1.0.0 or later, which brought both relays and priorities. */
+    /**
+     * Returns whether a member can forward our requests to a node that we cannot reach. No field of
+     * the status says so, but forwarding came in release 1.0.0, together with the leader priority.
+     */
     private boolean canRelay(String id) {
         return view.allCalled(id).stream()
                 .map(NodeView::status)
@@ -314,7 +375,11 @@ public record MemberAdvice(ClusterView view) {
                 : List.of(start(member), Step.of("or " + text).command(replace).otherwise());
     }
 
-    /** Returns a fit learner that could replace the voter, or null. One with its id comes first. */
+    /**
+     * Returns a learner that is up to date and could replace the voter, or null. If another member
+     * has the same id as the voter, only that one is considered, since it was added as the
+     * replacement.
+     */
     @Nullable
     NodeView spareLearner(NodeView voter) {
         boolean hasNamesake = view.allCalled(voter.name()).size() > 1;
@@ -328,12 +393,16 @@ public record MemberAdvice(ClusterView view) {
                 .orElse(null);
     }
 
-    /** Returns the steps that bring a joiner in, in place of the member that it collides with. */
+    /**
+     * Returns the steps that make a joiner a member. If a member already has its id or address, the
+     * joiner replaces that member, unless it is still running with its data.
+     */
     public List<Step> join(JoinerView joiner) {
         String id = joiner.id();
         NodeView twin = twinOf(joiner);
         if (twin != null) {
-            // No deed, because a program could not tell the two by their id.
+            // This step is text only. A step can also name an action and a node id for programs,
+            // but here two nodes have that id, and a program might wipe the wrong one.
             return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
                     + twin.actualAddress()));
         }
@@ -389,7 +458,10 @@ public record MemberAdvice(ClusterView view) {
                                 : joiner.address()));
     }
 
-    /** Returns the member that runs elsewhere with its data, under the joiner's id, or null. */
+    /**
+     * Returns the member that has the joiner's id and still runs with its data at another address,
+     * or null. If there is one, the joiner was started with a wrong id, and must not replace it.
+     */
     public @Nullable NodeView twinOf(JoinerView joiner) {
         return view.allCalled(joiner.id()).stream()
                 .filter(member -> !member.actualAddress().equals(joiner.address()))
@@ -400,6 +472,10 @@ public record MemberAdvice(ClusterView view) {
                 .orElse(null);
     }
 
+    /**
+     * Returns the steps for a member that lags. There are none while the disk of the leader has
+     * stalled, because the leader then cannot read the entries that the member lacks.
+     */
     List<Step> behind(String node) {
         NodeView leader = view.leaderNode();
         if (leader != null && view.fitness(leader) == Fitness.DISK_STALLED) {
@@ -432,7 +508,9 @@ public record MemberAdvice(ClusterView view) {
                 && progress.lastContactMs() < RUNNING_MS;
     }
 
-    /** Returns the steps for a view in which no node has given its status, but some are busy. */
+    /**
+     * Returns the steps if no node has given its status, but some have answered that they are busy.
+     */
     public List<Step> whenOnlyBusyNodesAnswer() {
         List<String> refusing = view.nodes().stream()
                 .filter(node -> SystemErrors.isRefused(node.error()))

@@ -15,7 +15,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out from a {@link ClusterView} which members have failed, moved or lost their disks. */
+/**
+ * Answers questions about the members of a cluster, such as which have failed, moved or lost their
+ * disks. The answers come from a {@link ClusterView}, the statuses that the nodes gave in one poll.
+ *
+ * <p>A member is identified by its id together with its <em>disk id</em>, the random id of its data
+ * directory. A node that starts with an empty directory is therefore not the member whose id it
+ * has.
+ */
 public final class MemberLookup {
     private static final int SHOWN_DISK = 8;
 
@@ -37,7 +44,10 @@ public final class MemberLookup {
                 .orElse(null);
     }
 
-    /** Returns the sorted ids of the voters that do not answer and have no witness. */
+    /**
+     * Returns the sorted ids of the voters that seem to be down: they do not answer raftctl, and no
+     * other member (a "witness") reports a connection to them.
+     */
     public static List<String> missingVoters(ClusterView view) {
         return voters(view, node -> !node.isReachable() && node.witness() == null);
     }
@@ -52,14 +62,17 @@ public final class MemberLookup {
                 .toList();
     }
 
-    /** Returns how many more voters an election needs. */
+    /** Returns how many more voters must be able to vote before an election can succeed. */
     public static int missingVotes(ClusterView view) {
         return view.quorum() == null
                 ? 0
                 : Math.max(0, -view.voters().surplus(node -> canVote(view, node)));
     }
 
-    /** Returns whether the member runs, at whatever address, and is not rebuilding its log. */
+    /**
+     * Returns whether the member could vote: it runs, at whatever address, and has not lost any of
+     * its log.
+     */
     static boolean canVote(ClusterView view, NodeView member) {
         return (member.isReachable()
                         || member.witness() != null
@@ -70,8 +83,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether a node of the cluster says itself that it has no leader. Only then may
-     * recovery help.
+     * Returns whether a node of the cluster itself reports that it has no leader. Without such a
+     * report, raftctl may merely fail to reach a working cluster, and must not advise a disaster
+     * recovery.
      */
     static boolean reportsNoLeader(ClusterView view) {
         return view.nodes().stream()
@@ -104,7 +118,10 @@ public final class MemberLookup {
                 .orElse(null);
     }
 
-    /** Returns whether the member is silent, while another data directory answers under its id. */
+    /**
+     * Returns whether the member does not answer, while a node with its id but another data
+     * directory does. A node that is evidently meant for another cluster does not count.
+     */
     public static boolean hasLostDisk(ClusterView view, NodeView member) {
         return JoinerView.inPlaceOf(member, view) != null
                 || !member.isReachable()
@@ -117,7 +134,10 @@ public final class MemberLookup {
                                                         && !seeksAnotherCluster(view, node)));
     }
 
-    /** Returns whether the node belongs to another cluster with several voters. */
+    /**
+     * Returns whether the node belongs to another cluster with several voters. A cluster of one
+     * does not count, because a member that has lost its disk may have founded it by mistake.
+     */
     private static boolean isNeighbour(ClusterView view, NodeView node) {
         Status status = node.status();
         return status != null
@@ -127,8 +147,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether an empty node's own options lead it to found or join another cluster. It may
-     * be a neighbour's, whatever its id and its address.
+     * Returns whether a node with an empty data directory was started to found or join another
+     * cluster, judging by its options and by the nodes that it has found through them. Such a node
+     * must not be added here, even if it has the id or the address of one of our members.
      */
     public static boolean seeksAnotherCluster(ClusterView view, NodeView node) {
         Status status = node.status();
@@ -151,7 +172,10 @@ public final class MemberLookup {
                         .noneMatch(status.getSeedDisksList()::contains);
     }
 
-    /** Returns whether the node's {@code --join} certainly lists no other member. */
+    /**
+     * Returns whether the node has the option {@code --join}, the addresses at which it asks to be
+     * added, and none of them can be that of another member.
+     */
     public static boolean hasStaleJoin(ClusterView view, Status node) {
         return node.getJoinCount() > 0
                 && view.members().stream()
@@ -160,7 +184,10 @@ public final class MemberLookup {
                                 .allMatch(seed -> Endpoint.areApart(seed, member.actualAddress())));
     }
 
-    /** Returns the member's id, with the start of its disk id if another member has that id too. */
+    /**
+     * Returns a name for the member that commands accept: its id, followed by the start of its disk
+     * id if another member has the same id.
+     */
     public static String uniqueName(ClusterView view, NodeView member) {
         return view.allCalled(member.name()).size() < 2 || member.diskId() == null
                 ? member.name()
@@ -185,7 +212,10 @@ public final class MemberLookup {
         }
     }
 
-    /** Returns whether the leader is too old to let two members share an address for a while. */
+    /**
+     * Returns whether the leader runs an old release that refuses two members at one address, even
+     * while one replaces the other. Such a leader is recognized by reporting no time limit for lag.
+     */
     public static boolean needsUniqueAddresses(ClusterView view) {
         return view.leaderNode() != null
                 && view.members().stream().allMatch(member -> view.pace(member).getLimitMs() == 0);

@@ -89,8 +89,8 @@ public final class NodeStateText {
     }
 
     /**
-     * Returns the tone in which to show the node's state. The tone is BAD if the node is
-     * unreachable, WARNING if the node has another problem, and PLAIN otherwise.
+     * Returns the colour for the STATE cell: BAD if the node seems to be down, WARNING if it has
+     * another problem or only other members can reach it, and PLAIN otherwise.
      */
     public static Tone tone(ClusterView view, NodeView node) {
         if (!node.isReachable()) {
@@ -99,7 +99,7 @@ public final class NodeStateText {
         boolean problem = view.reasons().stream()
                 .anyMatch(reason -> node.name().equals(reason.node())
                         && reason.code() != Reason.Code.UNREACHABLE);
-        return problem ? Tone.WARNING : Tone.PLAIN;
+        return problem || Assessment.of(view).warnsOf(node.name()) ? Tone.WARNING : Tone.PLAIN;
     }
 
     /**
@@ -117,7 +117,7 @@ public final class NodeStateText {
         };
     }
 
-    /** Returns a role as tables show it. They do not tell a pre-vote from a vote. */
+    /** Returns a role as tables show it: a node in the pre-vote phase appears as a candidate. */
     public static @Nullable String shown(@Nullable String role) {
         return NodeRole.PRECANDIDATE.word().equals(role) ? NodeRole.CANDIDATE.word() : role;
     }
@@ -129,7 +129,10 @@ public final class NodeStateText {
                 : node.progress().lag();
     }
 
-    /** Returns the free disk space, or null for a node without a cluster, which measures none. */
+    /**
+     * Returns the free disk space in bytes, or null if the node has not measured it because it has
+     * not joined a cluster yet.
+     */
     public static @Nullable Long diskFree(Status status) {
         return status.getCluster().isEmpty() && status.getDiskFreeBytes() == 0
                 ? null

@@ -33,9 +33,11 @@ public final class NonMemberFindings {
                 .flatMap(node ->
                         Stream.ofNullable(node.status()).map(status -> new Answer(node, status)))
                 .filter(answer -> answer.node().membership() == Membership.NONE)
-                // Nobody can tell whether a node is a member while no log names them.
+                // If the cluster exists but no answer lists its members, every node looks like a
+                // non-member, so report none.
                 .filter(answer -> view.clusterId() == null || !view.members().isEmpty())
-                // Without a member's answer, a damaged node is among the reasons.
+                // If no node of a cluster has answered, the client library reports the damaged
+                // nodes itself. Do not repeat that.
                 .filter(answer -> !answer.node().isDamaged() || view.clusterId() != null)
                 .map(answer -> finding(view, answer)
                         .with("address", answer.node().address())
@@ -66,14 +68,16 @@ public final class NonMemberFindings {
                             name,
                             name + " was removed from the cluster, but is still running",
                             Step.run("-e", address, "health", "--local"))
-                    .advising(List.of(step));
+                    .advising(List.of(step))
+                    .groupedBy();
         }
         if (nonMember.node().isDamaged()) {
             return Finding.of(
-                    FindingCode.NO_MEMBER,
-                    name,
-                    name + " at " + address + " is damaged, and not a member",
-                    Step.run("-e", address, "health", "--local"));
+                            FindingCode.NO_MEMBER,
+                            name,
+                            name + " at " + address + " is damaged, and not a member",
+                            Step.run("-e", address, "health", "--local"))
+                    .groupedBy();
         }
         if (nonMember.status().getCluster().isEmpty()) {
             return empty(view, nonMember);
@@ -89,9 +93,14 @@ public final class NonMemberFindings {
                                 : name + " at " + address
                                         + " has this cluster's data, but is not a member",
                         Step.run("-e", address, "status"))
+                .groupedBy(cluster)
                 .with("clusterId", cluster);
     }
 
+    /**
+     * Reports a node with an empty data directory. It is either new, or a member that has lost its
+     * disk.
+     */
     private static Finding empty(ClusterView view, Answer nonMember) {
         if (view.clusterId() == null) {
             return waiting(nonMember);
@@ -100,12 +109,12 @@ public final class NonMemberFindings {
             return stranger(view, nonMember);
         }
         String name = nonMember.name();
-        List<Step> steps = new MemberAdvice(view)
-                .join(new JoinerView(
-                        name,
-                        String.valueOf(nonMember.node().diskId()),
-                        nonMember.node().address(),
-                        nonMember.status().getStateLimit()));
+        MemberAdvice advice = new MemberAdvice(view);
+        List<Step> steps = advice.join(new JoinerView(
+                name,
+                String.valueOf(nonMember.node().diskId()),
+                nonMember.node().address(),
+                nonMember.status().getStateLimit()));
         List<String> command = Steps.firstCommand(steps);
         Step next = command.isEmpty() ? Step.run("status") : Step.run(command);
         NodeView member = view.member(name);
@@ -113,14 +122,19 @@ public final class NonMemberFindings {
             return Finding.of(FindingCode.LOST_DISK, name, name + " has an empty disk", next)
                     .advising(steps)
                     .explained("It does not vote or store writes.")
+                    .groupedBy(advice.adviceValues(name))
                     .with("memberDiskId", String.valueOf(member.diskId()));
         }
         Finding plain = waiting(nonMember);
-        return plain.code() == FindingCode.FORMING || plain.next().equals(next)
+        return plain.code() == FindingCode.FORMING
+                        || plain.next().arguments().equals(next.arguments())
                 ? plain
-                : Finding.of(plain.code(), name, plain.message(), next).advising(steps);
+                : plain.suggesting(next).advising(steps).groupedBy(advice.adviceValues(name));
     }
 
+    /**
+     * Reports an empty node whose options point to another cluster, so that it must not be added.
+     */
     private static Finding stranger(ClusterView view, Answer nonMember) {
         String address = nonMember.node().address();
         Finding finding = MemberState.FORMING.is(nonMember.status().getState())
@@ -132,11 +146,16 @@ public final class NonMemberFindings {
                                 + " is empty, and has not asked to join this cluster",
                         Step.run("-e", address, "status"));
         NodeView leader = view.leaderNode();
-        return finding.advising(List.of(Step.of("only if it belongs here: restart it with --join "
-                + (leader == null ? "HOST:PORT" : leader.address()))));
+        String seed = leader == null ? "HOST:PORT" : leader.address();
+        return finding.advising(
+                        List.of(Step.of("only if it belongs here: restart it with --join " + seed)))
+                .groupedBy(seed);
     }
 
-    /** Returns whether the node's removal is committed. Until then, it may still be needed. */
+    /**
+     * Returns whether the node's removal from the cluster is committed. Until then, an election may
+     * still need its vote, so the operator must not be told to stop it.
+     */
     private static boolean isRemoved(ClusterView view, Answer nonMember) {
         return MemberState.REMOVED.is(nonMember.status().getState())
                 || view.hasCommittedMembers()
@@ -146,6 +165,10 @@ public final class NonMemberFindings {
                                         String.valueOf(nonMember.node().diskId())));
     }
 
+    /**
+     * Reports an empty node that waits to found or join a cluster. The node's own explanation (its
+     * "hint") is added, unless it only suggests the same command.
+     */
     private static Finding waiting(Answer nonMember) {
         String name = nonMember.name();
         boolean forming = MemberState.FORMING.is(nonMember.status().getState());
@@ -165,7 +188,7 @@ public final class NonMemberFindings {
         boolean saysTheSame = WireAdvice.hint(nonMember.status()).steps().stream()
                 .anyMatch(step -> step.arguments().equals(finding.next().arguments()));
         return hint.isEmpty() || saysTheSame
-                ? finding
-                : finding.explained(name + " reports: " + hint);
+                ? finding.groupedBy()
+                : finding.explained(name + " reports: " + hint).groupedBy(hint);
     }
 }

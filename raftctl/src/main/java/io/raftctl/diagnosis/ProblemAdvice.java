@@ -2,7 +2,6 @@ package io.raftctl.diagnosis;
 
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeAlarm;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.names.MemberState;
@@ -14,111 +13,29 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the steps for one reason. {@link FindingCode} says which method applies. */
-record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
+/**
+ * Chooses what an operator should do about problems of disks, memory and links, and about a cluster
+ * that has not formed. Each step is one line of advice, which may end in a raftctl command.
+ *
+ * @param view the statuses that the nodes gave in one poll
+ * @param hasKeys whether the advice is for the dashboard, and may tell the user to press a key
+ */
+record ProblemAdvice(ClusterView view, boolean hasKeys) {
     /**
-     * A node that has been silent for less than this time may just be restarting, so the advice
-     * does not yet suggest replacing it.
+     * The approximate memory that one lease takes in the replicated state. A lease gives keys a
+     * time to live.
      */
-    private static final long RESTART_MS = 60_000;
-
-    /** About how much of the state a lease takes. */
     private static final long LEASE_BYTES = 192;
 
-    private String id() {
-        return String.valueOf(reason.node());
+    private MemberAdvice members() {
+        return new MemberAdvice(view);
     }
 
-    private List<Step> forNode(Function<NodeView, List<Step>> steps) {
-        NodeView node = MemberLookup.subject(view, reason);
-        return node == null ? List.of() : steps.apply(node);
-    }
-
-    List<Step> alarm() {
-        return alarmOr(List.of());
-    }
-
-    private List<Step> alarmOr(List<Step> otherwise) {
-        NodeAlarm alarm = NodeAlarm.behind(reason, view);
-        return alarm == null ? otherwise : alarm.steps();
-    }
-
-    List<Step> noLeader() {
-        return new RescueAdvice(view).before(members().noLeader());
-    }
-
-    List<Step> writesRefused() {
-        return new RescueAdvice(view).before(freeSpace());
-    }
-
-    List<Step> notServing() {
-        return List.of(Step.run("elections", "history", "--since", "10m"));
-    }
-
-    List<Step> busy() {
-        NodeView node = MemberLookup.subject(view, reason);
-        Status status = node == null ? null : node.status();
-        if (status == null || status.getBusyMs() == 0) {
-            return List.of(Step.run("clients"));
-        }
-        String entry = String.valueOf(status.getAppliedIndex() + 1);
-        // The entry may keep the disk busy too.
-        return List.of(Step.run(
-                "log", "show", "--node", id(), "--from", entry, "--to", entry, "--timeout", "1m"));
-    }
-
-    List<Step> askDoctor() {
-        return List.of(Step.run("doctor"));
-    }
-
-    List<Step> behind() {
-        return members().behind(id());
-    }
-
-    List<Step> damaged() {
-        return members().damaged(id());
-    }
-
-    List<Step> keepsFailing() {
-        return List.of(Step.deed(
-                Deed.MEND_DISK,
-                "check the disk of " + id() + ", and that its data directory outlasts a restart",
-                id()));
-    }
-
-    List<Step> lostData() {
-        return forNode(node -> node.isBeyondRepair() && view.quorum() != null
-                ? new RescueAdvice(view).of(node)
-                : alarm());
-    }
-
-    List<Step> diverged() {
-        return alarmOr(List.of(Step.run("log", "compare")));
-    }
-
-    List<Step> backupOverdue() {
-        return List.of(
-                Step.of("find the cause: systemctl status raftd-backup.timer raftd-backup"),
-                Step.note("to make a backup now:").command("snapshot", "save", "backups/"));
-    }
-
-    List<Step> historyShort() {
-        return List.of(
-                Step.of("give all nodes more free disk space"),
-                Step.note("below feature level 4, the heap limits it too:")
-                        .command("feature-level", "raise"));
-    }
-
-    List<Step> otherCluster() {
-        return List.of(
-                Step.of("remove its address from your endpoints; stop it only if it is yours"));
-    }
-
-    List<Step> notFormed() {
+    /** Advises what to do if no node that answers knows the members of a cluster. */
+    List<Step> form() {
         if (view.has(Reason.Code.DAMAGED) || view.clusterId() != null) {
             return List.of(
                     Step.of("start the other members, or add their addresses with -e")
@@ -143,23 +60,11 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
         return steps;
     }
 
-    private MemberAdvice members() {
-        return new MemberAdvice(view);
-    }
-
-    List<Step> unreachable() {
-        return forNode(node -> {
-            Long silent = reader.silentMs().apply(node);
-            return members().unreachable(node, silent == null || silent >= RESTART_MS);
-        });
-    }
-
-    List<Step> stalled() {
-        return forNode(this::unstall);
-    }
-
-    /** Returns a check of the node's disk if the entries have arrived, or else of its link. */
-    private List<Step> unstall(NodeView node) {
+    /**
+     * Advises on a member that answers the leader but stores no entries. If the entries have
+     * reached it, its disk is to blame, and otherwise its link to the leader.
+     */
+    List<Step> unstall(NodeView node) {
         String id = node.name();
         Step check = MemberLookup.hasUnstoredEntries(node)
                 ? Step.deed(Deed.MEND_DISK, "check the disk of " + id, id)
@@ -167,12 +72,8 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
         return List.of(check.thenRun("wait", "caught-up=" + id));
     }
 
-    List<Step> cutOff() {
-        return forNode(
-                node -> Objects.requireNonNullElse(members().ifMoved(node), reconnect(node)));
-    }
-
-    private List<Step> reconnect(NodeView node) {
+    /** Advises on a member that answers raftctl, although the leader does not hear from it. */
+    List<Step> reconnect(NodeView node) {
         Status status = node.status();
         if (status != null
                 && status.getLeader().equals(view.leader())
@@ -181,8 +82,8 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
                 && status.getFaults().getLinksCount() == 0
                 && node.progress() != null
                 && node.progress().lastContactMs() == null) {
-            // It hears a new leader and is connected to it, but must store the term before it
-            // answers.
+            // The node follows the leader and its connections work, but it has not answered in this
+            // term. It must store the new term before it may answer, so suspect its disk.
             return List.of(
                     Step.deed(Deed.MEND_DISK, "check the disk of " + node.name(), node.name())
                             .thenRun("wait", "caught-up=" + node.name()));
@@ -192,7 +93,9 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
                         "check the network between " + node.name() + " and " + view.leader(),
                         node.name());
         if (status != null && status.getCluster().isEmpty()) {
-            // It answers only once it has created its log, and reports no disk space before that.
+            // The node has just been added, and answers the leader only once it has created its
+            // log. A full disk prevents that, and we cannot see one, because the node reports no
+            // free space yet.
             return List.of(
                     link,
                     Step.deed(Deed.FREE_DISK, "check that its disk has free space", node.name()));
@@ -203,7 +106,10 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
                 Step.note("before you stop another voter:").command("member", "can-stop", "ID"));
     }
 
-    /** Returns whether leases without keys take at least a quarter of the state. */
+    /**
+     * Returns whether leases that have no keys attached take over a quarter of the replicated
+     * state. It assumes that each key has its own lease, so it never overestimates.
+     */
     private static boolean hasLeakedLeases(NodeView node) {
         Status status = node.status();
         if (status == null) {
@@ -214,11 +120,11 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
         return withoutKeys * LEASE_BYTES > status.getStateSize() / 4;
     }
 
-    List<Step> stateSize() {
-        return alarmOr(makeRoom(MemberLookup.subject(view, reason)));
-    }
-
-    private List<Step> makeRoom(@Nullable NodeView node) {
+    /**
+     * Advises on a lack of memory. If {@code node} is null, the replicated state is near its size
+     * limit. Otherwise, the heap of that node could not hold a second copy of the state.
+     */
+    List<Step> makeRoom(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
             return List.of(
                     Step.note(
@@ -250,11 +156,8 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
                                 node.name()));
     }
 
-    List<Step> lowDisk() {
-        return forNode(this::freeDisk);
-    }
-
-    private List<Step> freeDisk(NodeView node) {
+    /** Advises on a disk that is nearly full. A leader should hand over first, if it can. */
+    List<Step> freeDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {
             return List.of(Step.deed(Deed.FREE_DISK, free, node.name()));
@@ -266,7 +169,7 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
                     Step.note(risk + "writes fail."), Step.deed(Deed.FREE_DISK, free, node.name()));
         }
         risk += "writes fail until it hands over.";
-        return reader.hasKeys()
+        return hasKeys
                 ? List.of(
                         Step.note(risk),
                         Step.of("press T to hand leadership to " + successor + ", then " + free))
@@ -277,7 +180,8 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
     }
 
     /**
-     * Returns the problem-free voter that has the smallest lag, or null if there is no such voter.
+     * Returns the voter to hand leadership to: the one with the least lag among those that have no
+     * problem. Returns null if there is none.
      */
     private @Nullable String successor() {
         return view.usableVoters().stream()
@@ -290,7 +194,8 @@ record ProblemAdvice(Findings reader, ClusterView view, Reason reason) {
                 .orElse(null);
     }
 
-    private List<Step> freeSpace() {
+    /** Advises on voters whose disks are already full, so that writes are refused. */
+    List<Step> freeSpace() {
         List<String> full =
                 MemberLookup.voters(view, voter -> view.fitness(voter) == Fitness.DISK_FULL);
         return full.isEmpty()

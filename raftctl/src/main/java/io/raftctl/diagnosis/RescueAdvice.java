@@ -14,8 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the steps for running nodes whose data is only in their memory. Such a node may be
- * stopped only while the others commit, or after a backup.
+ * Chooses what an operator should do about running nodes that have lost their files and cannot
+ * rewrite them, for example because the data directory was deleted. Such a node has its data only
+ * in memory, and loses it when it stops. So the advice stops it only if the other voters still have
+ * a quorum, or after a backup has been saved.
+ *
+ * @param view the statuses that the nodes gave in one poll
  */
 record RescueAdvice(ClusterView view) {
     private static final String FILE = "rescue.snap";
@@ -28,8 +32,8 @@ record RescueAdvice(ClusterView view) {
     }
 
     /**
-     * Returns whether the other voters are too few for a quorum, even if all of them run and get
-     * their directories back.
+     * Returns whether too few voters still have their files for a quorum. Voters that are down
+     * count as having them, and so do those whose directory was only moved or made inaccessible.
      */
     private boolean isQuorumLost() {
         return view.voters()
@@ -37,7 +41,11 @@ record RescueAdvice(ClusterView view) {
                 < 0;
     }
 
-    /** Puts the backup before the steps for a cluster that takes no writes, if it needs one. */
+    /**
+     * Adapts the usual advice for a cluster that takes no writes. If a voter has its data only in
+     * memory, a backup comes first, or replaces the advice if the quorum is lost for good. If
+     * directories were only moved or made inaccessible, the advice is to undo that.
+     */
     List<Step> before(List<Step> steps) {
         List<Step> cures =
                 view.members().stream().flatMap(node -> cure(node).stream()).toList();
@@ -52,7 +60,10 @@ record RescueAdvice(ClusterView view) {
                 : Stream.concat(Stream.of(BACKUP), steps.stream()).toList();
     }
 
-    /** Returns the step that gives a node its directory back, if that still exists. */
+    /**
+     * Returns the step that gives a node its directory back, if it was only moved or made
+     * inaccessible.
+     */
     private static Optional<Step> cure(NodeView node) {
         Status status = node.status();
         if (status == null || !status.getDirectoryDenied() && !status.getDirectoryMoved()) {
@@ -66,6 +77,11 @@ record RescueAdvice(ClusterView view) {
                 .thenRun("wait", "healthy"));
     }
 
+    /**
+     * Returns the advice for one such node, choosing the mildest remedy that works: get the
+     * directory back, drop the lost history, replace the node, or restore the whole cluster from a
+     * backup.
+     */
     List<Step> of(NodeView node) {
         Optional<Step> cure = cure(node);
         if (cure.isPresent()) {

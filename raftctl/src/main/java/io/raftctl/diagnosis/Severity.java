@@ -1,6 +1,6 @@
 package io.raftctl.diagnosis;
 
-/** The severity of a finding , from most to least severe. */
+/** How serious a problem of the cluster is, from most to least severe. */
 public enum Severity {
     /** The cluster cannot serve requests, or data is at risk. */
     ERROR,

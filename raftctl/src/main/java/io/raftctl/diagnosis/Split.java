@@ -18,17 +18,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A split of the network, as the members that answer report it: no link between two sides works in
- * either direction.
+ * A network partition, as the members that answer raftctl report it. The members fall into sides,
+ * and no connection between two sides works in either direction.
  *
- * @param sides that of the leader first, and then the larger ones
+ * @param view the statuses that the nodes gave in one poll
+ * @param links the broken connections that the network may be to blame for
+ * @param sides the side of the leader first, and then the others by falling size
  */
 public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView>> sides) {
-    /** The step that ends injected faults. It is a note, since it works only in a playground. */
+    /**
+     * The advice that ends faults which were injected for a test. It is only a remark, not a step
+     * to carry out, because its command works only in a playground, the local cluster that raftctl
+     * can start.
+     */
     public static final Step HEAL =
             Step.note("a restart ends them, or in a playground:").command("playground", "heal");
 
-    /** Returns null unless the reports show sides. */
+    /** Returns the partition, or null if working connections still join all members that answer. */
     public static @Nullable Split of(ClusterView view) {
         return of(view, view.brokenLinks());
     }
@@ -59,6 +65,11 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         return sides.size() > 1 ? new Split(view, links, sides) : null;
     }
 
+    /**
+     * Returns whether the network may have broken the link. It has not if the caller uses an
+     * outdated address, or if the peer has rejected the connection, for example because of a
+     * certificate.
+     */
     static boolean isOfNetwork(BrokenLink link) {
         return !link.misdirected() && link.kind() != LinkFailure.REJECTED;
     }
@@ -69,7 +80,11 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         .anyMatch(link -> link.from().equals(from) && link.to().equals(to));
     }
 
-    /** Returns whether a node has heard of a member. If not, it reports no link to it. */
+    /**
+     * Returns whether a node's configuration is recent enough to have the member. If not, the node
+     * never tries to connect to it, so the lack of a reported failure does not mean that the link
+     * works.
+     */
     static boolean knows(NodeView node, NodeView member) {
         Status own = status(node);
         return own.getConfigIndex() >= status(member).getConfigIndex()
@@ -78,7 +93,10 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         .anyMatch(each -> each.getDisk().equals(status(member).getDisk()));
     }
 
-    /** Returns the number of the node's side from 0, or the number of sides if it is on none. */
+    /**
+     * Returns the index of the node's side in {@link #sides}, or the number of sides if it is on
+     * none.
+     */
     public int sideOf(NodeView node) {
         return (int) sides.stream().takeWhile(side -> !side.contains(node)).count();
     }
@@ -87,6 +105,10 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
         return sideOf(link.from()) != sideOf(link.to());
     }
 
+    /**
+     * Returns whether a side has a quorum. A voter that raftctl cannot reach counts for the side of
+     * its "witness", the member that reports a connection to it.
+     */
     public boolean hasQuorum(List<NodeView> side) {
         return view.voters()
                         .surplus(node -> side.contains(node)
@@ -125,6 +147,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         "the network is split: " + String.join(" | ", labels)
                                 + (ms == 0 ? "" : ", for " + Phrases.duration(ms)),
                         Step.run("status", "-o", "wide"))
+                .startingWithAWord()
                 .advising(steps)
                 .with("sides", labels)
                 .with("links", LinkFindings.pairs(across));
@@ -138,6 +161,7 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                 .orElse(0);
     }
 
+    /** Says what happens to one side, such as "have a quorum; n5 leads term 2." */
     private String fate(List<NodeView> side) {
         if (hasQuorum(side)) {
             return (side.size() == 1 ? "has" : "have") + " a quorum"
@@ -162,7 +186,9 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         .max()
                         .orElseThrow();
         NodeView leader = view.leaderNode();
-        // The leader may have some of them, which only a comparison of the logs shows.
+        // Uncommitted entries of an older term are overwritten when the partition ends. The new
+        // leader may have some of them too, which the statuses do not show, so the text says "up
+        // to".
         boolean loses = deposed.isEmpty()
                 && held > 0
                 && leader != null

@@ -29,6 +29,7 @@ final class AutopilotCheck implements DoctorCheck {
                                 Step.run("status"))
                         .advising(List.of(Step.note("Remove that cause and it goes on, or stop the "
                                 + task.node() + " at " + task.address() + ".")))
+                        .groupedBy(task.action(), task.reason())
                         .with("address", task.address()));
             }
         }
@@ -59,6 +60,7 @@ final class AutopilotCheck implements DoctorCheck {
                         id,
                         "the --join of " + id + " lists no other member",
                         Step.run("member", "list"))
+                .groupedBy()
                 .advising(List.of(
                         Step.note("On an empty disk, the node may not find this cluster."),
                         Step.of("put the members' addresses into --join")));
@@ -71,6 +73,7 @@ final class AutopilotCheck implements DoctorCheck {
                         learner + " waits to become a voter, but " + without
                                 + " runs without --autopilot",
                         Step.run("member", "promote", learner))
+                .groupedBy(without)
                 .advising(List.of(
                         Step.note("to give it a vote:").command("member", "promote", learner),
                         Step.note("to keep it a learner:").command("member", "demote", learner)));

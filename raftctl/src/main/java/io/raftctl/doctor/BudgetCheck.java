@@ -42,6 +42,12 @@ final class BudgetCheck implements DoctorCheck {
                 .first(Step.of("look for a client that keeps taking more, or " + more))
                 .explained("The largest part, " + amount(pool, pool.getLargestUsed()) + ", goes to "
                         + pool.getLargest() + ".")
+                .groupedBy(
+                        pool.getName(),
+                        amount(pool, pool.getUsed()),
+                        amount(pool, pool.getLimit()),
+                        amount(pool, pool.getLargestUsed()),
+                        pool.getLargest())
                 .with("pool", pool.getName())
                 .with("used", pool.getUsed())
                 .with("limit", pool.getLimit())

@@ -66,6 +66,7 @@ final class ClockCheck implements DoctorCheck {
                         "synchronize that clock, for example with NTP",
                         clock.node()))
                 .explained("Only the timestamps of events and log entries are affected.")
+                .groupedBy(Phrases.duration(Math.abs(offset)), offset > 0)
                 .with("offsetMs", offset)
                 .with("errorMs", clock.errorMs() + reference.errorMs())
                 .with("limitMs", LIMIT_MS);

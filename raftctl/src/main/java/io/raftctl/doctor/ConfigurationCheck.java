@@ -88,6 +88,7 @@ final class ConfigurationCheck implements DoctorCheck {
                         member.name(),
                         member.name() + what,
                         Step.run("-e", member.node().actualAddress(), "member", "list"))
+                .groupedBy(member.status().getConfigIndex())
                 .with("configIndex", member.status().getConfigIndex())
                 .with("leaderConfigIndex", Objects.requireNonNull(facts.now().configIndex()))
                 .with(
@@ -130,6 +131,7 @@ final class ConfigurationCheck implements DoctorCheck {
                         Step.note("The voters that --bootstrap lacks have a quorum."),
                         Step.of("list all voters in --bootstrap on " + Phrases.and(nodes)
                                 + ", or use --join instead; then restart there")))
+                .groupedBy(listed)
                 .with("bootstrap", listed)));
     }
 

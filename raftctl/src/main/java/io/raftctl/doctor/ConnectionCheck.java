@@ -2,9 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.LinkFindings;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.BrokenLink;
-import io.raftd.protocol.WireAdvice;
 
 import java.util.List;
 
@@ -25,14 +23,5 @@ final class ConnectionCheck implements DoctorCheck {
 
     private static List<String> ends(BrokenLink link) {
         return List.of(link.from().name(), link.to().name());
-    }
-
-    /** Returns the ids of the members that have no connection to the node. */
-    static List<String> unconnectedTo(ClusterFacts facts, String node) {
-        return facts.members().stream()
-                .filter(member -> WireAdvice.linkProblems(member.status()).stream()
-                        .anyMatch(problem -> problem.peer().equals(node)))
-                .map(Answer::name)
-                .toList();
     }
 }

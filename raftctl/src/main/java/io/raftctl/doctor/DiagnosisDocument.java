@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.LastBackup;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
@@ -117,14 +118,14 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
     @Override
     public void json(Json json) {
         // The key "verdict" follows the exit code, so any warning makes it "degraded".
-        Verdict verdict = diagnosis.view().verdict();
-        if (verdict == Verdict.HEALTHY && diagnosis.result() != ErrorCode.OK) {
-            verdict = Verdict.DEGRADED;
-        }
+        Verdict health = Assessment.of(diagnosis.view()).verdict();
+        Verdict verdict = health == Verdict.HEALTHY && diagnosis.result() != ErrorCode.OK
+                ? Verdict.DEGRADED
+                : health;
         List<Cause> causes = diagnosis.causes();
         json.time("time", diagnosis.timeMs())
                 .put("verdict", verdict.word())
-                .put("health", diagnosis.view().verdict().word())
+                .put("health", health.word())
                 .put("nodesAsked", diagnosis.view().nodes().size())
                 .put("nodesAnswered", answered())
                 .array(

@@ -102,6 +102,7 @@ final class DigestCheck implements DoctorCheck {
                             node,
                             "the data of " + node + " could not be compared with the others",
                             Step.run("log", "compare"))
+                    .groupedBy(index)
                     .explained("No other node reported a checksum for index " + index + ".")
                     .with("digestIndex", index));
         }

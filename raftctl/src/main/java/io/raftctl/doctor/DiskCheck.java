@@ -50,6 +50,7 @@ final class DiskCheck implements DoctorCheck {
                                 member.name()),
                         Step.note(
                                 "if the leader changes often: raise --election-timeout of raftd")))
+                .groupedBy(Phrases.latency(p99))
                 .with("forceP99Us", p99)
                 .with("limitUs", SLOW_FSYNC_US);
     }

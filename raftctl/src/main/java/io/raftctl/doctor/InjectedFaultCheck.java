@@ -52,6 +52,7 @@ final class InjectedFaultCheck implements DoctorCheck {
                         node + " runs with injected faults",
                         Step.run(Split.HEAL.arguments()))
                 .advising(List.of(Split.HEAL))
+                .groupedBy()
                 .with("forceDelayMs", faults.getForceDelayMs())
                 .with("nothingSentTo", peers(faults, Link::getDropSent))
                 .with("nothingReceivedFrom", peers(faults, Link::getDropReceived))

@@ -98,6 +98,10 @@ final class JournalCheck implements DoctorCheck {
                                     "1h",
                                     "--type",
                                     "storage_fault,storage_recovered"))
+                    .groupedBy(
+                            "files_lost".equals(fault.storageFault()),
+                            Phrases.duration(ageMs(facts, fault)),
+                            fault.message())
                     .with("kind", String.valueOf(fault.storageFault()))
                     .with("ageMs", ageMs(facts, fault)));
         });
@@ -123,6 +127,7 @@ final class JournalCheck implements DoctorCheck {
                                     "the events of " + member.name() + " are missing: "
                                             + unread.cause(),
                                     Step.run("events", "--since", "1h"))
+                            .groupedBy(unread.cause())
                             .with("cause", unread.cause()));
                 }
             }
@@ -138,6 +143,7 @@ final class JournalCheck implements DoctorCheck {
                                 "some events of " + node + " cannot be read: "
                                         + String.join("; ", flaws),
                                 Step.run("events", "--since", "1h"))
+                        .groupedBy(flaws)
                         .with("flaws", flaws)));
     }
 }

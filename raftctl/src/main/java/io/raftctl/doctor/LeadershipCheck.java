@@ -105,7 +105,8 @@ final class LeadershipCheck implements DoctorCheck {
         }
         return finding == null
                 ? null
-                : finding.with("role", status.getRole())
+                : finding.groupedBy(status.getTerm(), leader.getNode())
+                        .with("role", status.getRole())
                         .with("follows", followed(status))
                         .with("term", status.getTerm())
                         .with("leaderTerm", leader.getTerm());

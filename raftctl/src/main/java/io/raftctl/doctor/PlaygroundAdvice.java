@@ -40,7 +40,7 @@ record PlaygroundAdvice(Playground playground, List<String> options) {
     }
 
     private List<Step> commands(Step step) {
-        if (step.equals(Split.HEAL)) {
+        if (step.arguments().equals(Split.HEAL.arguments())) {
             // Healing is refused while a node is paused.
             return playground.nodes().stream().anyMatch(node -> node.state() == State.PAUSED)
                     ? List.of()

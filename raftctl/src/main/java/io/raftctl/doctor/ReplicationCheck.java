@@ -76,6 +76,7 @@ final class ReplicationCheck implements DoctorCheck {
                                 + " ago",
                         Step.run("-e", member.actualAddress(), "status", "-o", "wide"))
                 .first(Step.of("check the load on " + member.name() + " and its network"))
+                .groupedBy(Phrases.duration(contact))
                 .with("lastContactBeforeMs", contactBefore)
                 .with("lastContactMs", contact)
                 .with("limitMs", LATE_MS);
@@ -113,6 +114,7 @@ final class ReplicationCheck implements DoctorCheck {
                             member.name() + behind(now) + "; it received " + more + " in "
                                     + Phrases.duration(facts.elapsedMs()),
                             Step.run("wait", "caught-up=" + member.name(), "--timeout", "10m"))
+                    .groupedBy(now.lagEntries(), more)
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
                     .with("elapsedMs", facts.elapsedMs());
@@ -136,6 +138,7 @@ final class ReplicationCheck implements DoctorCheck {
                             member.name(),
                             member.name() + behind(now) + "; it received none in " + elapsed,
                             Step.run("wait", "caught-up=" + member.name()))
+                    .groupedBy(now.lagEntries())
                     .first(Step.deed(Deed.MEND_LINK, "check its link to the leader", member.name()))
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
@@ -153,6 +156,7 @@ final class ReplicationCheck implements DoctorCheck {
                         member.name() + " has received no snapshot data for " + elapsed,
                         Step.run("-e", member.actualAddress(), "status", "-o", "wide"))
                 .first(Step.of("check the disk and the network of " + member.name()))
+                .groupedBy()
                 .with("doneBytes", transfer.doneBytes())
                 .with("totalBytes", transfer.totalBytes())
                 .with("elapsedMs", facts.elapsedMs());
@@ -170,6 +174,7 @@ final class ReplicationCheck implements DoctorCheck {
                         member.name() + " has not applied entries that were committed "
                                 + Phrases.duration(facts.elapsedMs()) + " ago",
                         Step.run("wait", "caught-up=" + member.name(), "--timeout", "10m"))
+                .groupedBy()
                 .with("commitIndexBefore", before.getCommitIndex())
                 .with("commitIndex", now.getCommitIndex())
                 .with("appliedIndex", now.getAppliedIndex());

@@ -100,6 +100,11 @@ final class SlowWriteCheck implements DoctorCheck {
                 .first(remedy(step, node))
                 .explained("That slowed at least " + writes(events) + " writes; last reported "
                         + Phrases.duration(ageMs) + " ago.")
+                .groupedBy(
+                        causingStep(clearest.get(0)).equals("queue") ? "queue" : step,
+                        Phrases.latency(medianUs),
+                        writes(events),
+                        Phrases.duration(ageMs))
                 .with("step", step)
                 .with("stepUs", medianUs)
                 .with("writes", writes(events))

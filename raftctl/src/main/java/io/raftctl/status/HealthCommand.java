@@ -10,6 +10,7 @@ import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.MaxLagOption;
 import io.raftctl.cluster.PlainPasswords;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Findings;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -19,7 +20,6 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
 
@@ -95,7 +95,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     }
 
     private static ErrorCode code(ClusterView view) {
-        return switch (view.verdict()) {
+        return switch (Assessment.of(view).verdict()) {
             case HEALTHY -> ErrorCode.OK;
             case DEGRADED -> ErrorCode.DEGRADED;
             case UNAVAILABLE -> ErrorCode.NO_QUORUM;
@@ -110,7 +110,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             public void text(TextPage page) {
                 ClusterSummary summary = ClusterSummary.of(view);
                 page.line(summary.tone(), summary.word(), summary.afterWord());
-                new Findings(view).causes().forEach(cause -> cause.summary().forEach(page::line));
+                new Findings(view).summary().forEach(page::line);
                 PlainPasswords.notes(view).forEach(note -> page.line("note: " + note));
             }
 
@@ -154,9 +154,11 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             case NAGIOS_WARNING -> "WARNING";
             default -> "CRITICAL";
         };
-        String reasons =
-                view.reasons().stream().map(Reason::message).collect(Collectors.joining("; "));
-        return "RAFTD " + state + " - " + StatusDocument.name(view.health())
+        Assessment assessment = Assessment.of(view);
+        String reasons = assessment.problems().stream()
+                .map(Assessment.Problem::message)
+                .collect(Collectors.joining("; "));
+        return "RAFTD " + state + " - " + StatusDocument.name(assessment.health())
                 + (reasons.isEmpty() ? "" : ": ") + reasons.replace('|', '/') + " | "
                 + performance(view);
     }

@@ -5,6 +5,7 @@ import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.FeatureLevelStatus;
 import io.raftctl.cluster.LastBackup;
 import io.raftctl.cluster.PlainPasswords;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Findings;
 import io.raftctl.diagnosis.JoinerView;
@@ -72,8 +73,10 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                                 page.style().wide() || !JoinerView.standsIn(node.diskId(), view))
                         .sorted(Comparator.comparing(NodeView::name))
                         .toList());
-        if (page.style().headers() && view.health() != Health.HEALTHY) {
-            problems(page);
+        Findings findings = new Findings(view);
+        if (page.style().headers()
+                && (view.health() != Health.HEALTHY || !findings.ofRules().isEmpty())) {
+            problems(page, findings);
         }
         if (page.style().headers()) {
             AutopilotStatus autopilot = new AutopilotStatus(view);
@@ -160,9 +163,9 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     }
 
     /** Lists the causes, each with one next step. Only a critical one gets more. */
-    private void problems(TextPage page) {
+    private void problems(TextPage page, Findings findings) {
         page.line("");
-        for (Cause cause : new Findings(view).causes()) {
+        for (Cause cause : findings.causes()) {
             page.line(cause.brief());
             cause.meaning().forEach(line -> page.line("  " + line));
             if (page.style().wide()) {
@@ -227,10 +230,11 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
 
     /** Writes the keys {@code health} and {@code reasons}. */
     static void health(Json json, ClusterView view) {
-        json.put("health", name(view.health()))
+        Assessment assessment = Assessment.of(view);
+        json.put("health", name(assessment.health()))
                 .array(
                         "reasons",
-                        view.reasons(),
+                        assessment.problems(),
                         (entry, reason) -> entry.put("code", name(reason.code()))
                                 .put("node", reason.node())
                                 .put("message", reason.message()));

@@ -124,7 +124,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
             message += ": " + view.quorum();
             new Findings(view).causes().forEach(cause -> details.add(cause.brief()));
         } else {
-            new Findings(view).causes().forEach(cause -> details.addAll(cause.summary()));
+            details.addAll(new Findings(view).summary());
         }
         for (WaitCondition condition : missing) {
             if (condition.node() != null && view.member(condition.node()) == null) {

@@ -218,21 +218,60 @@ class CausesTest {
                 .containsExactly(FindingCode.DISK_STALLED, FindingCode.NETWORK_SPLIT);
     }
 
+    private static Finding expiry(String node, String message, String step, int days) {
+        return Finding.of(FindingCode.CERTIFICATE_EXPIRES, node, message, Step.run("status"))
+                .advising(List.of(Step.of(step).command("tls", "renew", "DIR", node)))
+                .groupedBy(days);
+    }
+
     @Test
-    void findingsAreAlikeOnlyIfNothingButTheirNodesDiffers() {
-        List<Finding> findings = Stream.of(
-                        "n1 at 10.0.0.1:7001 expires at 2031-01-01T10:00:00Z",
-                        "n2 at 10.0.0.2:7001 expires at 2031-01-20T10:00:00Z",
-                        "n3 at 10.0.0.3:7001 expires at 2031-01-01T10:00:00Z")
-                .map(text -> Finding.of(
-                        FindingCode.CERTIFICATE_EXPIRES,
-                        text.substring(0, 2),
-                        text,
-                        Step.run("status")))
-                .toList();
+    void findingsAreGroupedByTheirValuesWhateverTheirWording() {
+        List<Finding> findings = List.of(
+                expiry("n1", "n1 expires", "renew it:", 3),
+                expiry("n2", "n2 expires", "renew it:", 20),
+                expiry("n3", "a certificate runs out", "get a new one:", 3));
         assertThat(Causes.of(view(5), findings))
                 .extracting(Cause::nodes)
                 .containsExactly(List.of("n1", "n3"), List.of("n2"));
+    }
+
+    @Test
+    void findingsWithOtherCommandsOrWithoutValuesAreNotGrouped() {
+        List<Finding> findings = List.of(
+                expiry("n1", "expires", "", 3),
+                expiry("n2", "expires", "", 3).advising(List.of(Step.run("doctor"))),
+                Finding.of(FindingCode.CLOCK_OFFSET, "n3", "is off", Step.run("status")),
+                Finding.of(FindingCode.CLOCK_OFFSET, "n4", "is off", Step.run("status")));
+        assertThat(Causes.of(view(5), findings)).hasSize(4);
+    }
+
+    @Test
+    void rewordedFindingsFormTheSameCauses() {
+        nodes.subList(0, 4).forEach(node -> node.setBusyMs(3000));
+        ClusterView view = view(5);
+        Findings findings = new Findings(view);
+        List<Finding> reworded = findings.all().stream()
+                .map(each -> new Finding(
+                        each.code(),
+                        each.nodes(),
+                        "problem " + each.hashCode(),
+                        "problem " + each.hashCode(),
+                        each.mayCapitalize(),
+                        each.next(),
+                        each.steps(),
+                        each.evidence(),
+                        each.groupValues()))
+                .toList();
+        assertThat(Causes.of(view, reworded))
+                .extracting(Cause::nodes)
+                .contains(List.of("n1", "n2", "n3", "n4"))
+                .isEqualTo(findings.causes().stream().map(Cause::nodes).toList());
+    }
+
+    @Test
+    void capitalLetterDoesNotDependOnWhatFollowsTheId() {
+        Finding finding = Finding.of(FindingCode.SLOW_DISK, "n1", "n1's disk", Step.run("status"));
+        assertThat(Causes.of(view(5), List.of(finding)).get(0).brief()).isEqualTo("n1's disk");
     }
 
     @Test

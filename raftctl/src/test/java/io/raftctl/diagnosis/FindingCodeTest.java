@@ -25,7 +25,7 @@ class FindingCodeTest {
             }
         }
         assertThat(FindingCode.values())
-                .filteredOn(code -> code.traits.reason == null)
+                .filteredOn(code -> code.definition.reason == null)
                 .allMatch(
                         code -> Pattern.compile("FindingCode\\." + code + "\\b")
                                 .matcher(tests)

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
+import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,6 +80,31 @@ class FindingsTest {
         assertThat(Steps.labelled(
                         new Findings(view, true, node -> null).causes().get(0).steps()))
                 .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");
+    }
+
+    @Test
+    void warningOfARuleDegradesAHealthyClusterAndIsShownEverywhere() {
+        ClusterView view = view(n1, n2, n3);
+        Finding slow = Finding.of(FindingCode.SLOW_DISK, "n2", "n2 is slow", Step.run("doctor"));
+        Assessment assessment = new Assessment(view, List.of(slow));
+        assertThat(assessment.verdict()).isEqualTo(Verdict.DEGRADED);
+        assertThat(assessment.health()).isEqualTo(Health.DEGRADED);
+        assertThat(assessment.problems())
+                .containsExactly(new Assessment.Problem(FindingCode.SLOW_DISK, "n2", "n2 is slow"));
+
+        Findings findings = new Findings(view, List.of(slow), false, node -> null);
+        assertThat(findings.summary()).containsExactly("n2 is slow", "  next: raftctl doctor");
+        assertThat(findings.inDetail(100)).containsExactly(slow);
+        assertThat(new Findings(view(n1, n2), List.of(slow), false, node -> null).all())
+                .contains(slow);
+    }
+
+    @Test
+    void noteOfARuleLeavesTheClusterHealthy() {
+        Finding note = Finding.of(FindingCode.STALE_JOIN, "n2", "n2 is odd", Step.run("doctor"));
+        Assessment assessment = new Assessment(view(n1, n2, n3), List.of(note));
+        assertThat(assessment.verdict()).isEqualTo(Verdict.HEALTHY);
+        assertThat(assessment.problems()).isEmpty();
     }
 
     @Test
