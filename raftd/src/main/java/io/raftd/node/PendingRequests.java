@@ -224,10 +224,6 @@ final class PendingRequests {
                 .orElse(null);
     }
 
-    private static void refuse(Input.Request request, Reason reason, String message) {
-        request.reply().refused(new Refusal(reason, message));
-    }
-
     void add(Input.ChangeMembers request) {
         if (raft.roleName() == RoleName.LEADER) {
             add(new Waiting(() -> changes.confirmed(request), request.reply()));

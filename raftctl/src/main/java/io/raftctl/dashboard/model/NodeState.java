@@ -80,7 +80,7 @@ public record NodeState(
         for (NodeState node : before) {
             boolean nameless = view.id() == null && node.view.address().equals(view.address());
             if (nameless) {
-                return node.silent(Advice.of(view.error()));
+                return node.silent(view.advice());
             }
             if (key(view).equals(node.key())) {
                 return new NodeState(view, node.seenMs, node.heardMs);
