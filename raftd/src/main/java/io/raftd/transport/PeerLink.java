@@ -334,8 +334,12 @@ public final class PeerLink implements ForwardingLink {
 
     /** Marks the link as down. Logs the reason unless it equals the previous reason. */
     private void disconnected(LinkFailure kind, String cause, boolean mayStartLater) {
-        failure = kind;
-        String why = ready == null && connection != null ? addresses.failed(cause) : cause;
+        AddressRotation.Problem found = new AddressRotation.Problem(kind, cause);
+        if (ready == null && connection != null) {
+            found = addresses.failed(found);
+        }
+        failure = found.kind();
+        String why = found.cause();
         roundTripUs = null;
         lostAt = ready == null ? lostAt : (Long) dialer.nanoTime();
         hangUp();

@@ -7,6 +7,8 @@ import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.Endpoint;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.LinkFailure;
+import io.raftd.transport.AddressRotation.Problem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -76,13 +78,15 @@ class SharedNameTest {
         InetSocketAddress a = InetSocketAddress.createUnresolved("a", 1);
         InetSocketAddress b = InetSocketAddress.createUnresolved("b", 1);
         AddressRotation rotation = new AddressRotation();
+        Problem rejected = new Problem(LinkFailure.REJECTED, "wrong CA");
+        Problem both = new Problem(LinkFailure.REJECTED, "dead, or wrong CA");
 
         assertThat(rotation.choose(List.of(a, b))).isEqualTo(a);
-        assertThat(rotation.failed("hung")).isEqualTo("hung");
+        assertThat(rotation.failed(rejected)).isEqualTo(rejected);
         assertThat(rotation.choose(List.of(a, b))).isEqualTo(b);
-        assertThat(rotation.failed("dead")).isEqualTo("dead, or hung");
+        assertThat(rotation.failed(new Problem(LinkFailure.OTHER, "dead"))).isEqualTo(both);
         assertThat(rotation.choose(List.of(b, a))).isEqualTo(a);
-        assertThat(rotation.failed("hung")).isEqualTo("dead, or hung");
+        assertThat(rotation.failed(rejected)).isEqualTo(both);
         assertThat(rotation.choose(List.of(a))).isEqualTo(a);
     }
 }
