@@ -7,6 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
 
@@ -67,9 +68,10 @@ final class RelayStream implements ByteStream {
             return frame != null;
         }
         Refused refused = Refused.parseFrom(frame.header());
+        // The steps of a refusal concern the relay, and would mislead as advice about the target.
         throw refused.getCode() == ErrorCode.UNREACHABLE.number()
                 ? new TargetUnreachable(refused.getMessage())
-                : new IOException(refused.getMessage());
+                : new IOException(WireAdvice.of(refused).summary());
     }
 
     @Override
