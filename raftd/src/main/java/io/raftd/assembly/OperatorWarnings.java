@@ -38,6 +38,7 @@ final class OperatorWarnings {
         }
         wasSlow = slow != null;
         disk.observe(status.alarms().full(), node.snapshotProblem());
+        disk.observeDeletion(node.snapshotDeletionProblem());
         disk.observeDamage(status.snapshots().damage());
         disk.observeStall(status.alarms().diskStalledMs());
     }

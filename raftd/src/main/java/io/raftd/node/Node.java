@@ -486,8 +486,13 @@ public final class Node {
         return removed;
     }
 
-    /** Returns why the last attempt to take, receive or delete a snapshot failed, or null. */
+    /** Returns why the last attempt to take or receive a snapshot failed, or null. */
     public @Nullable String snapshotProblem() {
         return cluster == null ? null : cluster.snapshots.problem();
+    }
+
+    /** Returns why the last attempt to delete old snapshots failed, or null. */
+    public @Nullable String snapshotDeletionProblem() {
+        return cluster == null ? null : cluster.snapshots.deletionProblem();
     }
 }

@@ -105,12 +105,18 @@ final class SnapshotCoordinator {
     }
 
     /**
-     * Returns why the last attempt to take, receive or delete a snapshot failed, or null if those
+     * Returns why the last attempt to take or receive a snapshot failed, or null if that attempt
      * succeeded.
      */
     @Nullable
     String problem() {
-        return problem == null ? retention.problem() : problem;
+        return problem;
+    }
+
+    /** Returns why the last attempt to delete old snapshots failed, or null if it succeeded. */
+    @Nullable
+    String deletionProblem() {
+        return retention.problem();
     }
 
     /** Returns why no snapshot could be taken a moment ago, or null. */

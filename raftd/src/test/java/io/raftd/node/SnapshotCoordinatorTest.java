@@ -261,8 +261,9 @@ class SnapshotCoordinatorTest {
             background();
             time += SECOND;
         }
-        assertThat(coordinator.problem())
+        assertThat(coordinator.deletionProblem())
                 .isEqualTo("cannot delete old snapshots: Input/output error");
+        assertThat(coordinator.problem()).isNull();
         assertThat(snapshots.deletions).isEqualTo(8);
 
         snapshots.failing = false;
@@ -270,7 +271,7 @@ class SnapshotCoordinatorTest {
         turns();
         background();
         assertThat(snapshots.retained).containsExactly(reply.snapshot);
-        assertThat(coordinator.problem()).isNull();
+        assertThat(coordinator.deletionProblem()).isNull();
     }
 
     @Test

@@ -22,6 +22,7 @@ public final class DiskWarnings {
     private boolean wasFull;
     private boolean wasStalled;
     private boolean snapshotFailed;
+    private boolean deletionFailed;
     private String lastDamage = "";
 
     /** Creates the reporter. {@code journal} records an event, given its type and its fields. */
@@ -47,6 +48,18 @@ public final class DiskWarnings {
             journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "no_space"));
         }
         wasFull = full;
+    }
+
+    /** Reports whether old snapshots can be deleted, if that has changed since the last call. */
+    public void observeDeletion(@Nullable String problem) {
+        if (problem != null && !deletionFailed) {
+            log.warn(Advice.join(problem, "check the disk, and the permissions of these files"));
+            recordFault("snapshot_deletion", problem);
+        } else if (deletionFailed && problem == null) {
+            log.info("the old snapshots are deleted");
+            journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "snapshot_deletion"));
+        }
+        deletionFailed = problem != null;
     }
 
     /** Reports the text of the alarm for a damaged snapshot, if it is new. */

@@ -9,6 +9,22 @@ import org.junit.jupiter.api.Test;
 /** Tests the events that report a full disk and failed snapshots. */
 class DiskWarningsTest {
     @Test
+    void failedDeletionHidesNoFailedSnapshot() {
+        List<String> events = new ArrayList<>();
+        DiskWarnings warnings = new DiskWarnings(
+                (type, values) -> events.add(type.word() + " " + values.get("kind")));
+        warnings.observeDeletion("not permitted");
+        warnings.observe(false, "I/O error");
+        warnings.observeDeletion("not permitted");
+        warnings.observeDeletion(null);
+        assertThat(events)
+                .containsExactly(
+                        "storage_fault snapshot_deletion",
+                        "storage_fault snapshot",
+                        "storage_recovered snapshot_deletion");
+    }
+
+    @Test
     void recordsStartAndEndOfEachProblemOnce() {
         List<String> events = new ArrayList<>();
         DiskWarnings warnings =
