@@ -467,7 +467,7 @@ public final class PeerLink implements ForwardingLink {
             return;
         }
         answer = welcome;
-        if (target == null && links.isDeadEnd(address, welcome)) {
+        if (target == null && links.joinLinks.isDeadEnd(address, welcome)) {
             failed(LinkFailure.OTHER, welcome.getNode() + " belongs to no cluster yet", true);
             return;
         }

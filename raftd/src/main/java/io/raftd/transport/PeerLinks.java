@@ -1,8 +1,5 @@
 package io.raftd.transport;
 
-import static java.util.Objects.requireNonNull;
-
-import io.raftd.node.NodeStatus;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.PeerHealth;
@@ -14,14 +11,11 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Hello.Purpose;
 import io.raftd.protocol.wire.Joiner;
-import io.raftd.protocol.wire.Welcome;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Advice;
 import io.raftd.text.LinkProblem;
-import io.raftd.text.Step;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
 import java.io.IOException;
@@ -38,13 +32,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Implements {@link Transport} with one outgoing {@link PeerLink} per cluster member. There are
- * also two kinds of temporary link: links for the bootstrap messages that form a cluster, and links
- * for replies to non-members. This class does no I/O. Use it only on the event loop.
+ * Implements {@link Transport} with one outgoing {@link PeerLink} per cluster member. This class
+ * does no I/O. Use it only on the event loop. It leaves the other cases to four parts:
+ *
+ * <ul>
+ *   <li>{@link PeerAddresses} knows which replicas are not at their configured addresses.
+ *   <li>{@link CallBacks} answers the replicas that this node cannot reach as members.
+ *   <li>{@link BootstrapLinks} carries the messages that form a cluster or admit a node.
+ *   <li>{@link JoinLinks} shows a cluster which nodes wait to be added.
+ * </ul>
+ *
+ * <p>If {@link CopyCheck} finds that this node is a copy of another, all links end for good.
  */
 public final class PeerLinks implements PeerNetwork, AutoCloseable {
     /** Receives events from the links, on the event loop. */
@@ -62,11 +62,6 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         void met(ReplicaId peer, PeerCapabilities capabilities);
     }
 
-    private static final Logger log = LoggerFactory.getLogger(PeerLinks.class);
-
-    /** The maximum number of temporary links of each kind. Links to members do not count. */
-    private static final int MAX_TEMPORARY = 32;
-
     /** Two for each member of the largest joint configuration. */
     private static final int MAX_CONNECTIONS = 256;
 
@@ -74,39 +69,18 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     final HandshakeInfo local;
     final long electionTimeoutMs;
     final LinkEvents events;
+    final PeerAddresses addresses;
+    final JoinLinks joinLinks;
+
+    private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
+    private final CallBacks callBacks;
+    private final BootstrapLinks bootstrapLinks;
 
     private BooleanSupplier claimed = () -> false;
-    private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
-    private final Map<String, TemporaryLink> bootstrapLinks = new HashMap<>();
-
-    /**
-     * The links used to reply to replicas that this node's configuration lacks, or lists elsewhere.
-     */
-    private final Map<ReplicaId, TemporaryLink> callBacks = new HashMap<>();
-
-    /**
-     * The overrides set by {@link #moved}. This node connects to the address in the override
-     * instead of the peer's configured address.
-     */
-    private final Map<ReplicaId, Move> moves = new HashMap<>();
-
-    /** The address that each connected replica has announced in its handshake. */
-    private final Map<ReplicaId, InboundLink> announced = new TreeMap<>();
-
-    /** The links over which a node without a cluster shows that it waits to be added. */
-    private final List<PeerLink> joinLinks = new ArrayList<>();
-
-    /** The connected nodes that have no cluster, in the order in which they came. */
-    private final Map<InboundLink, Joiner> joining = new LinkedHashMap<>();
-
     private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
-    private List<String> joinAddresses = List.of();
     private boolean open;
     private boolean closed;
     private @Nullable Advice refusal;
-
-    /** Overrides the configured address {@code from} with the address {@code to}. */
-    private record Move(String from, String to) {}
 
     /** Starts the keepalive timer. Call this on the event loop. */
     public PeerLinks(
@@ -115,6 +89,10 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         this.local = local;
         this.electionTimeoutMs = electionTimeoutMs;
         this.events = events;
+        addresses = new PeerAddresses(peers);
+        callBacks = new CallBacks(addresses, this::dialReplica);
+        bootstrapLinks = new BootstrapLinks(this::dialAnyNode);
+        joinLinks = new JoinLinks(local, this::dialAnyNode);
         dialer.schedule(this::keepTicking, tickMs());
     }
 
@@ -134,47 +112,25 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     /**
      * Stays connected to these nodes until this node has a cluster, so that they list it among
-     * those {@link #waitingToJoin}. A node that denies it access is not asked again, to spare its
-     * audit trail.
+     * those {@link #waitingToJoin}.
      */
-    public void askToJoin(List<Endpoint> addresses) {
-        joinAddresses = addresses.stream().map(Endpoint::toString).toList();
-        NodeStatus self = local.status().get();
-        for (Endpoint address : addresses) {
-            if (self.cluster() == null && !address.toString().equals(self.address())) {
-                joinLinks.add(dialled(new PeerLink(this, Purpose.BIRTH, address.toString(), null)));
-            }
-        }
-    }
-
-    /**
-     * Returns whether the search for a cluster has led to an empty node, by an address that is not
-     * that node's own. Behind a shared name or a load balancer, the next attempt may find a member.
-     */
-    boolean isDeadEnd(String address, Welcome answer) {
-        return joinAddresses.contains(address)
-                && answer.getCluster().isEmpty()
-                && !answer.getAddress().equals(address)
-                && local.status().get().leader() == null;
+    public void askToJoin(List<Endpoint> seeds) {
+        joinLinks.ask(seeds);
     }
 
     @Override
     public List<Joiner> waitingToJoin() {
-        return joining.values().stream().distinct().toList();
+        return joinLinks.joiners();
     }
 
     @Override
     public List<String> silentSeeds() {
-        return joinLinks.stream().allMatch(PeerLink::hasFailed)
-                ? joinLinks.stream().map(PeerLink::address).toList()
-                : List.of();
+        return joinLinks.silentSeeds();
     }
 
     @Override
     public List<UUID> seedDisks() {
-        return Stream.concat(
-                        joinLinks.stream(),
-                        bootstrapLinks.values().stream().map(TemporaryLink::link))
+        return Stream.concat(joinLinks.links(), bootstrapLinks.links())
                 .flatMap(link -> Stream.ofNullable(link.disk()))
                 .distinct()
                 .toList();
@@ -182,7 +138,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     @Override
     public List<String> joinAddresses() {
-        return joinAddresses;
+        return joinLinks.seeds();
     }
 
     /**
@@ -211,7 +167,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         Set<ReplicaId> kept = new HashSet<>();
         for (Member m : members) {
             PeerLink link = peers.get(m.replica());
-            String address = address(m);
+            String address = addresses.of(m);
 
             if (link == null || !link.address().equals(address)) {
                 if (link != null) {
@@ -220,17 +176,14 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 PeerLink made = memberLink(m.replica(), address);
                 peers.put(m.replica(), open ? dialled(made) : made);
             }
-            TemporaryLink callBack = callBacks.remove(m.replica());
-            if (callBack != null) {
-                callBack.close();
-            }
+            callBacks.drop(m.replica());
             kept.add(m.replica());
         }
 
         peers.entrySet().removeIf(e -> {
             boolean gone = !kept.contains(e.getKey());
             if (gone) {
-                keep(e.getKey(), e.getValue());
+                callBacks.keep(e.getKey(), e.getValue());
             }
             return gone;
         });
@@ -238,19 +191,6 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
             // The leader must hear of a missing link before it gives a new member a vote.
             reportHealth();
         }
-    }
-
-    /**
-     * Returns the address at which to connect to the member. Discards the override from
-     * {@link #moved} if the member's configured address has since changed.
-     */
-    String address(Member m) {
-        Move move = moves.get(m.replica());
-        if (move != null && move.from.equals(m.address())) {
-            return move.to;
-        }
-        moves.remove(m.replica());
-        return m.address();
     }
 
     @Override
@@ -265,10 +205,9 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
         if (link.isReady()) {
             return replica.node() + " answers at " + link.address();
         }
-        Move last = moves.get(replica);
-        moves.put(replica, new Move(last == null ? link.address() : last.from, address));
+        addresses.moved(replica, address);
         link.close();
-        peers.put(replica, dialled(memberLink(replica, address)));
+        peers.put(replica, dialReplica(replica, address));
         return null;
     }
 
@@ -280,58 +219,31 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 all.add(new Member(peer, link.address()));
             }
         });
-        announced.forEach((peer, own) -> all.add(new Member(peer, own.address)));
+        all.addAll(addresses.announced());
         return all.stream().distinct().limit(MAX_CONNECTIONS).toList();
     }
 
-    /**
-     * Returns the connected peers that announce an address other than their configured address.
-     * Each result carries the announced address.
-     */
     @Override
     public List<Member> elsewhere() {
-        return announced.keySet().stream()
-                .flatMap(replica -> Stream.ofNullable(elsewhere(replica)))
-                .toList();
-    }
-
-    private @Nullable Member elsewhere(ReplicaId replica) {
-        InboundLink own = announced.get(replica);
-        return own != null
-                        && peers.containsKey(replica)
-                        && Endpoint.areApart(own.address, configuredAddress(replica))
-                ? new Member(replica, own.address)
-                : null;
-    }
-
-    private String configuredAddress(ReplicaId peer) {
-        Move move = moves.get(peer);
-        return move == null ? requireNonNull(peers.get(peer)).address() : move.from;
-    }
-
-    private void announce(ReplicaId replica, InboundLink next) {
-        Member before = elsewhere(replica);
-        announced.put(replica, next);
-        Member after = elsewhere(replica);
-        if (after != null && !after.equals(before)) {
-            log.warn(
-                    "{}",
-                    Advice.of(
-                            replica.node() + " advertises " + next.address
-                                    + ", but the cluster has it at " + configuredAddress(replica),
-                            Step.note("if it has moved:")
-                                    .command("member", "update", replica.node(), next.address)));
-        }
+        return addresses.elsewhere();
     }
 
     /** Opens a link over which this node sends requests to a member. The caller must close it. */
     public ForwardingLink forwardTo(Member member, ForwardingLink.Receiver receiver) {
-        return dialled(new PeerLink(this, Purpose.CLIENT, address(member), member.replica())
+        return dialled(new PeerLink(this, Purpose.CLIENT, addresses.of(member), member.replica())
                 .answeringTo(receiver));
     }
 
     private PeerLink memberLink(ReplicaId member, String address) {
         return new PeerLink(this, Purpose.PEER, address, member).whenReady(this::reportHealth);
+    }
+
+    private PeerLink dialReplica(ReplicaId replica, String address) {
+        return dialled(memberLink(replica, address));
+    }
+
+    private PeerLink dialAnyNode(String address) {
+        return dialled(new PeerLink(this, Purpose.BIRTH, address, null));
     }
 
     private void reportHealth() {
@@ -341,8 +253,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
                 connections()));
         peers.forEach((peer, link) -> {
             // A leader that has moved hears this node only over the link for its answers.
-            TemporaryLink callBack = callBacks.get(peer);
-            (link.isReady() || callBack == null ? link : callBack.link()).report(health);
+            PeerLink callBack = callBacks.link(peer);
+            (link.isReady() || callBack == null ? link : callBack).report(health);
         });
     }
 
@@ -358,103 +270,27 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
             events.met(
                     caller.from,
                     new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes()));
-            connectBack(caller.from, caller);
-        } else if (hello.getJoining() && joining.size() < MAX_TEMPORARY) {
-            joining.put(
-                    caller,
-                    Joiner.newBuilder()
-                            .setNode(hello.getNode())
-                            .setDisk(hello.getDisk())
-                            .setAddress(hello.getAddress())
-                            .setFeatureLevel(hello.getFeatureLevel())
-                            .setMaxStateBytes(hello.getMaxStateBytes())
-                            .build());
+            addresses.announce(caller);
+            PeerLink member = peers.get(caller.from);
+            if (member == null) {
+                callBacks.calledBy(caller);
+            } else {
+                member.peerConnected();
+            }
+        } else {
+            joinLinks.calledBy(caller, hello);
         }
         return caller;
     }
 
     void ended(InboundLink caller) {
-        announced.remove(caller.from, caller);
-        joining.remove(caller);
-    }
-
-    /**
-     * Even an unknown replica gets a link, because it may be a member in a configuration that this
-     * node has not received yet.
-     */
-    private void connectBack(ReplicaId replica, InboundLink caller) {
-        announce(replica, caller);
-        PeerLink peer = peers.get(replica);
-        TemporaryLink callBack = callBacks.get(replica);
-        if (peer != null) {
-            peer.peerConnected();
-        } else if (callBack != null) {
-            callBack.link().peerConnected();
-        } else {
-            callBack(replica, caller.address);
-        }
-    }
-
-    /**
-     * Returns where a caller may be, if this node has no link to it as a member. One that names two
-     * addresses may have moved, or may advertise a wrong one.
-     */
-    private List<String> otherAddresses(ReplicaId replica) {
-        InboundLink own = announced.get(replica);
-        PeerLink member = peers.get(replica);
-        return own == null || member != null && member.isReady()
-                ? List.of()
-                : Stream.of(own.address, own.stored)
-                        .filter(address -> member == null
-                                || Endpoint.areApart(address, configuredAddress(replica)))
-                        .toList();
-    }
-
-    private void callBack(ReplicaId replica, String address) {
-        if (callBacks.size() < MAX_TEMPORARY) {
-            keep(replica, dialled(memberLink(replica, address)));
-        }
-    }
-
-    private void keep(ReplicaId replica, PeerLink link) {
-        TemporaryLink replaced = callBacks.put(replica, new TemporaryLink(link));
-        if (replaced != null) {
-            replaced.close();
-        }
-    }
-
-    /**
-     * Returns whether the message may go to a member's announced address. A node whose log is
-     * behind may list its leader at an old one, and could otherwise never catch up. Votes and
-     * entries must not, or two copies of one data directory could both count.
-     */
-    private static boolean followsTheSender(Message message) {
-        return message instanceof Message.AppendReply
-                || message instanceof Message.AppendRejected
-                || message instanceof Message.InstallReply
-                || message instanceof Message.LogLost
-                || message instanceof Message.ReadIndexRequest;
+        addresses.ended(caller);
+        joinLinks.ended(caller);
     }
 
     @Override
     public void send(Message message) {
-        PeerLink link = peers.get(message.to());
-        boolean follows = link == null || !link.isReady() && followsTheSender(message);
-        List<String> others = follows ? otherAddresses(message.to()) : List.of();
-        if (!others.isEmpty() && !callBacks.containsKey(message.to())) {
-            callBack(message.to(), others.get(0));
-        }
-        TemporaryLink callBack =
-                link == null || !others.isEmpty() ? callBacks.get(message.to()) : null;
-        if (callBack != null) {
-            link = callBack.use();
-            // By the candidate's next round, the link may have closed again.
-            if (!link.isReady()
-                    && (message instanceof Message.PreVoteReply
-                            || message instanceof Message.VoteReply)) {
-                callBack.hold(message);
-            }
-        }
+        PeerLink link = callBacks.route(message, peers.get(message.to()));
         if (link != null) {
             link.send(message instanceof Message.AppendReply reply ? timed(reply) : message);
         }
@@ -467,20 +303,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     @Override
     public void send(String address, BootstrapMessage message) {
-        TemporaryLink bootstrap = bootstrapLinks.get(address);
-        if (bootstrap == null) {
-            if (bootstrapLinks.size() >= MAX_TEMPORARY) {
-                return;
-            }
-            bootstrap =
-                    new TemporaryLink(dialled(new PeerLink(this, Purpose.BIRTH, address, null)));
-            bootstrapLinks.put(address, bootstrap);
-        }
-        PeerLink link = bootstrap.use();
-        if (!(message instanceof BootstrapMessage.OfAutopilot)
-                || link.supports(Configuration.AUTOPILOT_LEVEL)) {
-            link.send(BootstrapCodec.encode(message));
-        }
+        bootstrapLinks.send(address, message);
     }
 
     /** Lets the listener, which hears the claims, answer {@link #isClaimed}. */
@@ -522,8 +345,8 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     @Override
     public void flush() {
         peers.values().forEach(PeerLink::flush);
-        bootstrapLinks.values().forEach(TemporaryLink::flush);
-        callBacks.values().forEach(TemporaryLink::flush);
+        bootstrapLinks.flush();
+        callBacks.flush();
     }
 
     /**
@@ -535,13 +358,10 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     public Map<Member, LinkProblem> problems() {
         Map<Member, LinkProblem> problems = new LinkedHashMap<>();
         Map<ReplicaId, PeerLink> needed = new TreeMap<>(peers);
-        callBacks.forEach((caller, callBack) -> {
-            if (callBack.link().hasFailed()
-                    && announced.containsKey(caller)
-                    && local.status().get().leader() == null) {
-                needed.putIfAbsent(caller, callBack.link());
-            }
-        });
+        Map<ReplicaId, PeerLink> unanswered = callBacks.failed();
+        if (!unanswered.isEmpty() && local.status().get().leader() == null) {
+            unanswered.forEach(needed::putIfAbsent);
+        }
         needed.forEach((peer, link) -> {
             LinkProblem problem = link.problem();
             if (problem != null) {
@@ -580,26 +400,17 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     void tick() {
         peers.values().forEach(PeerLink::tick);
         reportHealth();
-        bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
-        callBacks.values().removeIf(callBack -> !callBack.tick());
-        callBacks.forEach((caller, callBack) -> callBack.fallBackTo(
-                otherAddresses(caller), address -> dialled(memberLink(caller, address))));
-        for (PeerLink link : List.copyOf(joinLinks)) {
-            if (link.wasDenied() || local.cluster() != null) {
-                link.close();
-                joinLinks.remove(link);
-            } else {
-                link.tick();
-            }
-        }
+        bootstrapLinks.tick();
+        callBacks.tick();
+        joinLinks.tick();
     }
 
     @Override
     public void close() {
         closed = true;
-        joinLinks.forEach(PeerLink::close);
+        joinLinks.close();
         peers.values().forEach(PeerLink::close);
-        bootstrapLinks.values().forEach(TemporaryLink::close);
-        callBacks.values().forEach(TemporaryLink::close);
+        bootstrapLinks.close();
+        callBacks.close();
     }
 }

@@ -84,7 +84,7 @@ final class Relays {
             // Start in a task of its own, after the handshake has left the pipeline.
             ctx.executor()
                     .execute(() -> listener.dialer.resolve(
-                            listener.links.address(target),
+                            listener.links.addresses.of(target),
                             found -> connect(ctx, found.get(0)),
                             cause -> refuse(ctx, cause)));
         }

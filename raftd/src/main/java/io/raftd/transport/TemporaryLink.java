@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class TemporaryLink {
     static final int IDLE_TICKS = 40;
 
+    /** The limit for {@link CallBacks}, and also for {@link BootstrapLinks}. */
+    static final int MAX_OF_A_KIND = 32;
+
     private List<PeerLink> tried;
     private int idle;
     private @Nullable Message held;

@@ -13,8 +13,8 @@
  * If fault injection is enabled, {@link io.raftd.transport.LinkFaults} adds a handler before
  * InboundPeer and OutboundPeer. Client connections are not affected.
  *
- * <p>PeerLinks, PeerLink and InboundLink hold the rules. They reach the machine only through a
- * Dialer, so the simulator runs them too.
+ * <p>PeerLinks with its parts, PeerLink and InboundLink hold the rules. They reach the machine only
+ * through a Dialer, so the simulator runs them too.
  *
  * <p>An accepted connection starts with a ProtocolDetector, which removes itself once the other
  * side is authenticated. With TLS, Netty's SslHandler comes first in both pipelines.
