@@ -398,6 +398,7 @@ final class Daemon {
         public Ports wrap(Ports ports) {
             return ports.with(
                     ports.storage(),
+                    ports.repair(),
                     new PacedSnapshots(ports.snapshots(), this::pause, disk::busy),
                     ports.machine(),
                     ports.events());

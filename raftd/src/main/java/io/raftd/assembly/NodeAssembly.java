@@ -116,6 +116,8 @@ public final class NodeAssembly {
         NodeResources.Workers workers = resources.workers();
         Ports ports = new Ports(
                 tracer.timed(storage),
+                storage,
+                storage,
                 storage.snapshots(),
                 resources.network(),
                 stored.state(),

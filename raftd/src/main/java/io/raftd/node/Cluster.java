@@ -56,10 +56,10 @@ final class Cluster {
         levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
         upkeep = new Upkeep(raft, machine, limit, levelRaiser, now);
         writes = new WriteQueue(raft, machine, levelRaiser, options, now);
-        pressure = new DiskPressure(ports.storage(), raft, machine);
+        pressure = new DiskPressure(ports.space(), raft, machine);
         requests = new PendingRequests(raft, machine, pressure, writes, limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
-        repair = new FileRepair(raft, disk, ports.storage(), snapshots, files);
+        repair = new FileRepair(raft, disk, ports.repair(), snapshots, files);
         memoryBackup = new MemoryBackup(ports, raft, machine);
         installs = new InstallRequests(raft, capabilities, snapshots, requests::notLeader);
         autopilot = new Autopilot(

@@ -1,7 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.node.port.DiskPlan;
-import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageSpace;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Snapshot;
 
@@ -20,15 +20,15 @@ final class DiskPressure {
      */
     static final long GRACE = 5_000_000_000L;
 
-    private final Storage storage;
+    private final StorageSpace space;
     private final Raft raft;
     private final AppliedState machine;
     private long now;
     private long graceEnd;
     private boolean hasGrace;
 
-    DiskPressure(Storage storage, Raft raft, AppliedState machine) {
-        this.storage = storage;
+    DiskPressure(StorageSpace space, Raft raft, AppliedState machine) {
+        this.space = space;
         this.raft = raft;
         this.machine = machine;
     }
@@ -40,14 +40,14 @@ final class DiskPressure {
      */
     void advance(long time, SnapshotCoordinator snapshots, LostFiles lost) {
         now = time;
-        DiskPlan plan = storage.plan(machine.state().storedBytes());
-        if (!storage.isFull() && plan.optionalBytes() > 0) {
+        DiskPlan plan = space.plan(machine.state().storedBytes());
+        if (!space.isFull() && plan.optionalBytes() > 0) {
             hasGrace = true;
             graceEnd = now + GRACE;
         }
         raft.diskSpace().report(isFull() || lost.stage() == LostFiles.Stage.STUCK);
 
-        long first = storage.cutFor(plan.logTarget());
+        long first = space.cutFor(plan.logTarget());
         Snapshot newest = raft.snapshot();
         // Keep the snapshot's last entry in the log. Without that entry, the node could not serve
         // its log to clients that replay a past state.
@@ -65,7 +65,7 @@ final class DiskPressure {
      * over or does not apply.
      */
     boolean isFull() {
-        return storage.isFull() && !(hasGrace && now - graceEnd < 0);
+        return space.isFull() && !(hasGrace && now - graceEnd < 0);
     }
 
     /**
@@ -73,15 +73,15 @@ final class DiskPressure {
      * which deleting its optional files may free enough space.
      */
     boolean isMakingRoom() {
-        return storage.isFull() && !isFull();
+        return space.isFull() && !isFull();
     }
 
     /**
      * Reserves disk space for {@code more} bytes of new entries, beside the {@code pending} bytes
      * that are accepted but not written yet. Returns false if they do not fit, or while the node is
-     * still freeing space. See {@link Storage#reserve}.
+     * still freeing space. See {@link StorageSpace#reserve}.
      */
     boolean reserve(long pending, long more) {
-        return !isMakingRoom() && storage.reserve(pending, more);
+        return !isMakingRoom() && space.reserve(pending, more);
     }
 }

@@ -132,10 +132,10 @@ final class DiskQueue {
         return !checkWanted && !checking;
     }
 
-    /** Starts {@link io.raftd.node.port.Storage#rewrite}, and passes its result on. */
+    /** Starts {@link io.raftd.node.port.StorageRepair#rewrite}, and passes its result on. */
     void rewrite(LogTail tail, long neededFrom, LongConsumer then) {
         attempt(false, () -> {}, () -> {
-            long first = ports.storage().rewrite(tail, neededFrom);
+            long first = ports.repair().rewrite(tail, neededFrom);
             return () -> {
                 intactFrom = Math.max(intactFrom, first);
                 queueReadsAgain();
@@ -195,7 +195,7 @@ final class DiskQueue {
         }
         boolean compact = compactTo > compacted;
         long firstIndex = compact
-                ? Math.min(compactTo, ports.storage().indexAfterOldest(2 * queuedBytes()))
+                ? Math.min(compactTo, ports.space().indexAfterOldest(2 * queuedBytes()))
                 : compactTo;
         List<Write> nextWrites = writes;
         List<Read> nextReads = reads;
@@ -245,7 +245,7 @@ final class DiskQueue {
      * checking whether a full disk has space again.
      */
     boolean wantsIdle() {
-        return !busy && isUsable() && (dirty || ports.storage().isFull());
+        return !busy && isUsable() && (dirty || ports.space().isFull());
     }
 
     void idle(boolean hasLog) {
@@ -289,7 +289,7 @@ final class DiskQueue {
     private void attempt(boolean check, Runnable requeue, Job job) {
         run(() -> {
             try {
-                FileCheck found = check ? ports.storage().checkFiles() : null;
+                FileCheck found = check ? ports.repair().checkFiles() : null;
                 return finishing(found, found == null || found.isUsable() ? job.run() : requeue);
             } catch (StorageFailure failure) {
                 if (!failure.isRepeatable()) {

@@ -5,7 +5,7 @@ import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.FileCheck.Verdict;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
-import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageRepair;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
 import java.util.LinkedHashSet;
@@ -51,7 +51,7 @@ final class FileRepair {
 
     private final Raft raft;
     private final DiskQueue disk;
-    private final Storage storage;
+    private final StorageRepair storage;
     private final SnapshotCoordinator snapshots;
     private final Supplier<LostFiles.Listener> listener;
 
@@ -92,7 +92,7 @@ final class FileRepair {
     FileRepair(
             Raft raft,
             DiskQueue disk,
-            Storage storage,
+            StorageRepair storage,
             SnapshotCoordinator snapshots,
             Supplier<LostFiles.Listener> listener) {
         this.raft = raft;

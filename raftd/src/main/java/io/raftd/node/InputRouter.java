@@ -3,10 +3,10 @@ package io.raftd.node;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.InputHandler;
 import io.raftd.node.port.PeerHealth;
+import io.raftd.node.port.Ports;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
-import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
@@ -19,20 +19,16 @@ import java.util.function.LongSupplier;
 /** Passes each input of a member to the part of the node that deals with it. */
 final class InputRouter implements InputHandler {
     private final Cluster cluster;
-    private final Storage storage;
+    private final Ports ports;
     private final DiskQueue disk;
     private final CommitLag commitLag;
     private final LongSupplier clock;
 
     /** {@code clock} gives the time of the current turn, in ns. */
     InputRouter(
-            Cluster cluster,
-            Storage storage,
-            DiskQueue disk,
-            CommitLag commitLag,
-            LongSupplier clock) {
+            Cluster cluster, Ports ports, DiskQueue disk, CommitLag commitLag, LongSupplier clock) {
         this.cluster = cluster;
-        this.storage = storage;
+        this.ports = ports;
         this.disk = disk;
         this.commitLag = commitLag;
         this.clock = clock;
@@ -74,7 +70,7 @@ final class InputRouter implements InputHandler {
         if (isInLog(input.from(), input.reply())) {
             disk.inspect(
                     input.from(),
-                    () -> storage.read(input.from(), input.maxBytes()),
+                    () -> ports.storage().read(input.from(), input.maxBytes()),
                     input.reply()::done,
                     () -> refuseLost(input.reply()));
         }
@@ -91,7 +87,7 @@ final class InputRouter implements InputHandler {
         if (isInLog(wanted, request.reply())) {
             disk.inspect(
                     wanted,
-                    () -> storage.verify(from),
+                    () -> ports.repair().verify(from),
                     next -> {
                         if (next > wanted) {
                             request.reply().done(next);
@@ -166,9 +162,11 @@ final class InputRouter implements InputHandler {
         for (Entry entry : a.entries()) {
             bytes += entry.length();
             // A higher level rewrites the identity, for which the log's own space is of no use.
-            bytes += raisesLevel(entry) ? storage.preallocatedBytes() : 0;
+            bytes += raisesLevel(entry) ? ports.space().preallocatedBytes() : 0;
         }
-        return storage.reserve(cluster.raft.undurableBytes(), bytes) ? message : a.withoutEntries();
+        return ports.space().reserve(cluster.raft.undurableBytes(), bytes)
+                ? message
+                : a.withoutEntries();
     }
 
     private boolean raisesLevel(Entry entry) {

@@ -94,7 +94,7 @@ final class JoiningState {
     void receive(BootstrapMessage message) {
         // Without room for a log, the node would end. The leader repeats its admission.
         boolean waits =
-                message instanceof BootstrapMessage.Admitted && ports.storage().isFull();
+                message instanceof BootstrapMessage.Admitted && ports.space().isFull();
         if (damage == null && !waits) {
             bootstrap.receive(message);
         }
@@ -152,7 +152,7 @@ final class JoiningState {
     private void rebuild(Damage found) {
         entering = true;
         disk.run(() -> {
-            RecoveredState empty = ports.storage().rebuild();
+            RecoveredState empty = ports.repair().rebuild();
             return () -> {
                 Raft raft = enter.apply(found.cluster(), empty.stored());
                 ports.events()

@@ -143,7 +143,7 @@ public final class Node {
                 disk,
                 this::enter);
         this.commitLag = new CommitLag(now);
-        this.status = new StatusReader(self, options, ports.storage(), diskWatch);
+        this.status = new StatusReader(self, options, ports.space(), diskWatch);
         if (recovered.cluster() != null) {
             enter(recovered.cluster(), recovered.stored());
         }
@@ -157,7 +157,7 @@ public final class Node {
                 .orElse(null);
         raft.priorities().set(priority);
         cluster = new Cluster(id, genesis, raft, ports, options, disk, () -> fileListener, now);
-        router = new InputRouter(cluster, ports.storage(), disk, commitLag, () -> now);
+        router = new InputRouter(cluster, ports, disk, commitLag, () -> now);
         use(cluster, raft.configuration());
         return raft;
     }
@@ -285,7 +285,7 @@ public final class Node {
             observer.queued(admitted);
         }
         c.requests.submit();
-        ports.storage().reserve(c.raft.undurableBytes(), 0);
+        ports.space().reserve(c.raft.undurableBytes(), 0);
         Ready ready = c.raft.ready(!c.machine.hasBacklog());
         long leaderTerm = c.raft.roleName() == RoleName.LEADER ? c.raft.term() : 0;
         observer.beforeReady(ready, leaderTerm, c.raft.configuration());

@@ -404,8 +404,7 @@ final class SnapshotCoordinator {
                     raft.snapshotRewritten(taken);
                     damage.replaced(turnAt);
                     long keptBytes = policy.keptBytes(taken.bytes());
-                    raft.snapshotTaken(
-                            taken, ports.storage().indexBefore(taken.index(), keptBytes));
+                    raft.snapshotTaken(taken, ports.space().indexBefore(taken.index(), keptBytes));
                     waiting.done(taken, turnAt);
                 },
                 failure -> {

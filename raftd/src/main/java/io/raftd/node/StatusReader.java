@@ -5,7 +5,7 @@ import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.autopilot.Task;
-import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageSpace;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
@@ -19,15 +19,15 @@ import java.util.Map;
 final class StatusReader {
     private final ReplicaId self;
     private final NodeOptions options;
-    private final Storage storage;
+    private final StorageSpace space;
     private final DiskWatch disk;
     private final EntryWatch entry;
 
-    StatusReader(ReplicaId self, NodeOptions options, Storage storage, DiskWatch disk) {
+    StatusReader(ReplicaId self, NodeOptions options, StorageSpace space, DiskWatch disk) {
         this.disk = disk;
         this.self = self;
         this.options = options;
-        this.storage = storage;
+        this.space = space;
         entry = new EntryWatch(options.settings().patience());
     }
 
@@ -60,7 +60,7 @@ final class StatusReader {
                                 false,
                                 "")),
                 new NodeStatus.Alarms(
-                        storage.isFull(), false, disk.stalledMs(), LostFiles.NONE, joining.hint()),
+                        space.isFull(), false, disk.stalledMs(), LostFiles.NONE, joining.hint()),
                 PendingWork.NONE,
                 lifecycle(List.of(), joining.defect()));
     }

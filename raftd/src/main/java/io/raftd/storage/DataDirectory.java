@@ -8,6 +8,8 @@ import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Storage;
 import io.raftd.node.port.StorageFailure;
+import io.raftd.node.port.StorageRepair;
+import io.raftd.node.port.StorageSpace;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * term and vote, the log and the snapshots. {@link #open} cleans up after a crash, and fails if the
  * data is damaged. The package documentation describes the disk format.
  */
-public final class DataDirectory implements Storage {
+public final class DataDirectory implements Storage, StorageRepair, StorageSpace, AutoCloseable {
     static final String ROOT = "";
     private static final long MARKS = 32 * FsyncMark.BYTES;
 
@@ -583,7 +585,10 @@ public final class DataDirectory implements Storage {
         return stats;
     }
 
-    /** Saves the {@link CommitHint}, aborts any running snapshot operation and closes the files. */
+    /**
+     * Records in the log that the last batch of writes was fsynced, saves the {@link CommitHint},
+     * aborts any running snapshot operation and closes the files.
+     */
     @Override
     public void close() {
         try (disk;

@@ -216,7 +216,7 @@ final class DirectoryGuard {
     /**
      * Rewrites the identity file if it is damaged, and otherwise the lost parts of the hard state
      * and the log. Returns the index from which the log is intact, or 0 if the disk is full. This
-     * implements {@link io.raftd.node.port.Storage#rewrite}.
+     * implements {@link io.raftd.node.port.StorageRepair#rewrite}.
      */
     long rewrite(HardStateFile hardState, SegmentedLog log, LogTail tail, long neededFrom) {
         if (identityDamaged) {
@@ -236,7 +236,7 @@ final class DirectoryGuard {
      * Gives up a log that has lost entries before the node applied them, and returns the failure
      * with which the node must stop. If the other voters can elect a leader without this node, it
      * also notes in the identity file that the next start must fetch the entries from that leader.
-     * This implements {@link io.raftd.node.port.Storage#abandonLog}.
+     * This implements {@link io.raftd.node.port.StorageRepair#abandonLog}.
      */
     StorageFailure abandonLog(Configuration configuration, String loss) {
         String problem = loss + ", with entries that this node had not applied yet";

@@ -3,7 +3,7 @@
  * damage. This page is the reference for the disk format.
  *
  * <pre>
- *   DataDirectory             implements Storage
+ *   DataDirectory             implements Storage, StorageRepair and StorageSpace
  *     |-- DirectoryRecovery   cleans up after a crash, and checks the files against each other
  *     |-- DirectoryGuard      finds and rewrites the files that vanish under a running node
  *     |-- IdentityFile        the node and cluster that own the directory

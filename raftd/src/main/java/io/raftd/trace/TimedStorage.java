@@ -1,13 +1,7 @@
 package io.raftd.trace;
 
-import io.raftd.node.port.DiskPlan;
-import io.raftd.node.port.FileCheck;
-import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
-import io.raftd.node.port.StorageFailure;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Write;
 import java.util.List;
 import java.util.UUID;
@@ -40,11 +34,6 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
-    public RecoveredState rebuild() {
-        return storage.rebuild();
-    }
-
-    @Override
     public void committed(Entry entry) {
         storage.committed(entry);
     }
@@ -65,72 +54,12 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
-    public long verify(long from) {
-        return storage.verify(from);
-    }
-
-    @Override
     public void idle() {
         storage.idle();
     }
 
     @Override
-    public FileCheck checkFiles() {
-        return storage.checkFiles();
-    }
-
-    @Override
-    public long rewrite(LogTail tail, long neededFrom) {
-        return storage.rewrite(tail, neededFrom);
-    }
-
-    @Override
-    public StorageFailure abandonLog(Configuration configuration, String loss) {
-        return storage.abandonLog(configuration, loss);
-    }
-
-    @Override
     public void probe() {
         storage.probe();
-    }
-
-    @Override
-    public boolean isFull() {
-        return storage.isFull();
-    }
-
-    @Override
-    public boolean reserve(long pending, long more) {
-        return storage.reserve(pending, more);
-    }
-
-    @Override
-    public long preallocatedBytes() {
-        return storage.preallocatedBytes();
-    }
-
-    @Override
-    public long indexBefore(long index, long bytes) {
-        return storage.indexBefore(index, bytes);
-    }
-
-    @Override
-    public long cutFor(long bytes) {
-        return storage.cutFor(bytes);
-    }
-
-    @Override
-    public long indexAfterOldest(long bytes) {
-        return storage.indexAfterOldest(bytes);
-    }
-
-    @Override
-    public DiskPlan plan(long snapshotBytes) {
-        return storage.plan(snapshotBytes);
-    }
-
-    @Override
-    public void close() {
-        storage.close();
     }
 }

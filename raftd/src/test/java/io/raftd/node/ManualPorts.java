@@ -10,6 +10,8 @@ import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Storage;
 import io.raftd.node.port.StorageFailure;
+import io.raftd.node.port.StorageRepair;
+import io.raftd.node.port.StorageSpace;
 import io.raftd.node.port.Transport;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
@@ -47,8 +49,11 @@ final class ManualPorts {
     boolean full;
 
     Ports ports(SnapshotStore snapshots, StateMachine machine) {
+        RecordingStorage storage = new RecordingStorage();
         return new Ports(
-                new RecordingStorage(),
+                storage,
+                storage,
+                storage,
                 snapshots,
                 new NoTransport(),
                 machine,
@@ -75,7 +80,7 @@ final class ManualPorts {
         }
     }
 
-    private final class RecordingStorage implements Storage {
+    private final class RecordingStorage implements Storage, StorageRepair, StorageSpace {
         @Override
         public void form(UUID cluster, @Nullable Entry genesis) {
             storageCalls.add("form");
@@ -174,11 +179,6 @@ final class ManualPorts {
         @Override
         public DiskPlan plan(long snapshotBytes) {
             return DiskPlan.UNMEASURED;
-        }
-
-        @Override
-        public void close() {
-            storageCalls.add("close");
         }
     }
 

@@ -72,6 +72,8 @@ class NodeTest {
             bound -> 0,
             new Ports(
                     opened.storage(),
+                    opened.storage(),
+                    opened.storage(),
                     new NoSnapshots(),
                     new ManualPorts.NoTransport(),
                     new KeyValueStore(),

@@ -67,6 +67,8 @@ class SnapshotInputsTest {
             bound -> 0,
             new Ports(
                     opened.storage(),
+                    opened.storage(),
+                    opened.storage(),
                     opened.storage().snapshots(),
                     new ManualPorts.NoTransport(),
                     new KeyValueStore(),
@@ -482,6 +484,8 @@ class SnapshotInputsTest {
                         StateBudget.UNLIMITED),
                 bound -> 0,
                 new Ports(
+                        opened.storage(),
+                        opened.storage(),
                         opened.storage(),
                         new NoSnapshots(),
                         new ManualPorts.NoTransport(),

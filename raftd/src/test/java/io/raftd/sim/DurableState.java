@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,14 +196,14 @@ final class DurableState {
     }
 
     /** Passes the writes to the storage, and records them as durable if the call returns. */
-    void persist(List<Write> writes, Storage storage) {
+    void persist(List<Write> writes, Consumer<List<Write>> storage) {
         HardState before = hardState;
         for (Write write : writes) {
             before = checkHardState(before, write.hardState());
             write.entries().forEach(entry -> entryTree.seen(self, entry));
         }
         inFlight = writes;
-        storage.persist(writes);
+        storage.accept(writes);
         writes.forEach(this::apply);
         inFlight = List.of();
     }

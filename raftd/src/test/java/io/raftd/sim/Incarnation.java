@@ -250,9 +250,11 @@ final class Incarnation implements NodeHost {
         if (world.isCopy()) {
             return ports;
         }
+        WatchedStorage storage = new WatchedStorage(
+                ports.storage(), ports.repair(), watched.durableState(), world.timeline(), machine);
         return ports.with(
-                new WatchedStorage(
-                        ports.storage(), watched.durableState(), world.timeline(), machine),
+                storage,
+                storage,
                 new WatchedSnapshots(ports.snapshots(), watched.durableState(), world),
                 new WatchedStore((KeyValueStore) ports.machine(), watched, world.coordination()),
                 ports.events().andThen(this::decided));

@@ -15,20 +15,14 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.Peer;
 import io.raftd.node.NodeStatus.PendingWork;
-import io.raftd.node.port.DiskPlan;
-import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine.Result;
-import io.raftd.node.port.Storage;
-import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Pace;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
-import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.ReplicaId;
@@ -36,7 +30,6 @@ import io.raftd.raft.model.VoteReason;
 import io.raftd.raft.model.Write;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,93 +93,6 @@ class InvariantsTest {
                 NodeStatus.Lifecycle.MANUAL);
     }
 
-    /** A storage on which every operation succeeds without doing anything. */
-    private record NoOpStorage() implements Storage {
-        @Override
-        public RecoveredState rebuild() {
-            throw new AssertionError("the log is not damaged");
-        }
-
-        @Override
-        public void form(UUID cluster, @Nullable Entry genesis) {}
-
-        @Override
-        public void persist(List<Write> writes) {}
-
-        @Override
-        public void committed(Entry entry) {}
-
-        @Override
-        public void compact(long firstIndex) {}
-
-        @Override
-        public void retire() {}
-
-        @Override
-        public List<Entry> read(long from, int maxBytes) {
-            return List.of();
-        }
-
-        @Override
-        public long verify(long from) {
-            return from + 1;
-        }
-
-        @Override
-        public void idle() {}
-
-        @Override
-        public FileCheck checkFiles() {
-            return FileCheck.INTACT;
-        }
-
-        @Override
-        public long rewrite(LogTail tail, long neededFrom) {
-            throw new AssertionError("no file is lost");
-        }
-
-        @Override
-        public StorageFailure abandonLog(Configuration configuration, String loss) {
-            throw new AssertionError("no file is lost");
-        }
-
-        @Override
-        public void probe() {}
-
-        @Override
-        public boolean isFull() {
-            return false;
-        }
-
-        @Override
-        public boolean reserve(long pending, long more) {
-            return true;
-        }
-
-        @Override
-        public long indexBefore(long index, long bytes) {
-            return 0;
-        }
-
-        @Override
-        public long cutFor(long bytes) {
-            return 0;
-        }
-
-        @Override
-        public long indexAfterOldest(long bytes) {
-            return Long.MAX_VALUE;
-        }
-
-        @Override
-        public DiskPlan plan(long snapshotBytes) {
-            return DiskPlan.UNMEASURED;
-        }
-
-        @Override
-        public void close() {}
-    }
-
     /** Each row exceeds one of the default limits. */
     @ParameterizedTest
     @CsvSource({
@@ -243,7 +149,7 @@ class InvariantsTest {
         NodeStatus status = follower();
         ReplicaId self = status.self();
         Write vote = new Write(99, new HardState(2, self), null, List.of());
-        invariants.watch(self).durableState().persist(List.of(vote), new NoOpStorage());
+        invariants.watch(self).durableState().persist(List.of(vote), writes -> {});
         RequestVote transfer = new RequestVote(self, leader().self(), 2, 2, 1, true);
         invariants.sent(transfer);
         assertThatThrownBy(() ->
@@ -260,7 +166,7 @@ class InvariantsTest {
         ReplicaId self = follower().self();
         ReplicaId other = leader().self();
         Write vote = new Write(99, new HardState(3, self), null, List.of());
-        invariants.watch(self).durableState().persist(List.of(vote), new NoOpStorage());
+        invariants.watch(self).durableState().persist(List.of(vote), writes -> {});
         invariants.sent(new PreVoteReply(other, self, 1, 3, VoteReason.GRANTED));
         invariants.sent(new PreVoteReply(other, self, 1, 4, VoteReason.GRANTED));
         invariants.sent(new RequestVote(self, other, 3, 2, 1, false));
@@ -295,7 +201,7 @@ class InvariantsTest {
                         self, leader().cluster(), hardState, null, LogSummary.empty(0), true),
                 List.of());
         Write done = new Write(1, null, null, List.of(), false);
-        assertThatThrownBy(() -> disk.persist(List.of(done), new NoOpStorage()))
+        assertThatThrownBy(() -> disk.persist(List.of(done), writes -> {}))
                 .hasMessageContaining("counts as rebuilt, and lacks the committed");
     }
 

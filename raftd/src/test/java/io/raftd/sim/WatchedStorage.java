@@ -1,10 +1,10 @@
 package io.raftd.sim;
 
-import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.FileCheck;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
 import io.raftd.node.port.StorageFailure;
+import io.raftd.node.port.StorageRepair;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.LogTail;
@@ -18,8 +18,12 @@ import org.jspecify.annotations.Nullable;
  * in the model of the node's durable state.
  */
 record WatchedStorage(
-        Storage storage, DurableState durableState, EventTrace timeline, SimNode machine)
-        implements Storage {
+        Storage storage,
+        StorageRepair repair,
+        DurableState durableState,
+        EventTrace timeline,
+        SimNode machine)
+        implements Storage, StorageRepair {
     /** The trace event for writes that have become durable. */
     private record Durable(List<Write> writes) {
         @Override
@@ -53,14 +57,14 @@ record WatchedStorage(
     public RecoveredState rebuild() {
         durableState.dropLog();
         machine.damage().gaveLogUp();
-        RecoveredState empty = storage.rebuild();
+        RecoveredState empty = repair.rebuild();
         durableState.recovered(empty, List.of());
         return empty;
     }
 
     @Override
     public void persist(List<Write> writes) {
-        durableState.persist(writes, storage);
+        durableState.persist(writes, storage::persist);
         timeline.add(durableState.self().node(), new Durable(writes), durableState.lastIndex());
     }
 
@@ -86,7 +90,7 @@ record WatchedStorage(
 
     @Override
     public long verify(long from) {
-        return storage.verify(from);
+        return repair.verify(from);
     }
 
     @Override
@@ -96,63 +100,23 @@ record WatchedStorage(
 
     @Override
     public FileCheck checkFiles() {
-        return storage.checkFiles();
+        return repair.checkFiles();
     }
 
     @Override
     public long rewrite(LogTail tail, long neededFrom) {
-        return storage.rewrite(tail, neededFrom);
+        return repair.rewrite(tail, neededFrom);
     }
 
     @Override
     public StorageFailure abandonLog(Configuration configuration, String loss) {
         durableState.dropLog();
         machine.damage().abandonedLog();
-        return storage.abandonLog(configuration, loss);
+        return repair.abandonLog(configuration, loss);
     }
 
     @Override
     public void probe() {
         storage.probe();
-    }
-
-    @Override
-    public boolean isFull() {
-        return storage.isFull();
-    }
-
-    @Override
-    public boolean reserve(long pending, long more) {
-        return storage.reserve(pending, more);
-    }
-
-    @Override
-    public long preallocatedBytes() {
-        return storage.preallocatedBytes();
-    }
-
-    @Override
-    public long indexBefore(long index, long bytes) {
-        return storage.indexBefore(index, bytes);
-    }
-
-    @Override
-    public long cutFor(long bytes) {
-        return storage.cutFor(bytes);
-    }
-
-    @Override
-    public long indexAfterOldest(long bytes) {
-        return storage.indexAfterOldest(bytes);
-    }
-
-    @Override
-    public DiskPlan plan(long snapshotBytes) {
-        return storage.plan(snapshotBytes);
-    }
-
-    @Override
-    public void close() {
-        storage.close();
     }
 }

@@ -82,6 +82,8 @@ class UnreadableLogTest {
         Opened opened = TestDirectory.open(files);
         Ports ports = new Ports(
                 opened.storage(),
+                opened.storage(),
+                opened.storage(),
                 opened.storage().snapshots(),
                 new RecordingTransport(),
                 new KeyValueStore(),

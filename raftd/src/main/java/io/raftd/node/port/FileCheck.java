@@ -37,7 +37,8 @@ public record FileCheck(
         NEEDS_SNAPSHOT,
         /**
          * The log, the hard state (term and vote) or the identity file is lost or unreadable.
-         * Nothing can be read or stored until {@link Storage#rewrite} has rewritten it from memory.
+         * Nothing can be read or stored until {@link StorageRepair#rewrite} has rewritten it from
+         * memory.
          */
         NEEDS_REWRITE,
         /**

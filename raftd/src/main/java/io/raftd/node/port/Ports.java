@@ -12,8 +12,8 @@ import java.util.function.Supplier;
  * threads. These are not network ports.
  *
  * @param machine the state machine, already loaded from the newest snapshot
- * @param disk the executor for calls to {@code storage}. It runs them one at a time, in order and
- *     outside the event loop.
+ * @param disk the executor for calls to {@code storage} and {@code repair}. It runs them one at a
+ *     time, in order and outside the event loop.
  * @param background a similar executor for calls to {@code snapshots}, which may be slow
  * @param historyWrites a similar executor for writes to the {@link HistoryFiles}
  * @param historyReads a similar executor for reads from them, and from a snapshot that
@@ -25,6 +25,8 @@ import java.util.function.Supplier;
  */
 public record Ports(
         Storage storage,
+        StorageRepair repair,
+        StorageSpace space,
         SnapshotStore snapshots,
         Transport transport,
         StateMachine machine,
@@ -44,11 +46,17 @@ public record Ports(
         state.runOn(worker(historyWrites), worker(historyReads));
     }
 
-    /** Returns these ports with wrappers in place of four of them. */
+    /** Returns these ports with wrappers in place of five of them. */
     public Ports with(
-            Storage log, SnapshotStore store, StateMachine state, Consumer<Event> listener) {
+            Storage log,
+            StorageRepair logRepair,
+            SnapshotStore store,
+            StateMachine state,
+            Consumer<Event> listener) {
         return new Ports(
                 log,
+                logRepair,
+                space,
                 store,
                 transport,
                 state,

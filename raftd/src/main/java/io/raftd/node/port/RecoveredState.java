@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries that it
  *     has acknowledged.
  * @param damage what keeps a member from using its log, or null. Such a node has no cluster and no
- *     log until {@link Storage#rebuild}.
+ *     log until {@link StorageRepair#rebuild}.
  */
 public record RecoveredState(
         ReplicaId self,

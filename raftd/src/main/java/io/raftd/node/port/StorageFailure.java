@@ -78,7 +78,7 @@ public final class StorageFailure extends RuntimeException {
 
     /**
      * Returns whether a file was damaged, missing or inaccessible, and no write is in doubt. The
-     * work may then be repeated after {@link Storage#checkFiles}.
+     * work may then be repeated after {@link StorageRepair#checkFiles}.
      */
     public boolean isRepeatable() {
         return repeatable;

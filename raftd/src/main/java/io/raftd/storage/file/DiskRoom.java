@@ -59,7 +59,7 @@ public final class DiskRoom {
         }
     }
 
-    /** See {@link io.raftd.node.port.Storage#reserve}. */
+    /** See {@link io.raftd.node.port.StorageSpace#reserve}. */
     public synchronized boolean reserve(long pending, long more) {
         reservedBytes = pending;
         if (more > 0 && !fits(more)) {

@@ -27,7 +27,7 @@ public record LogUsage(
         return sealed.stream().mapToLong(Segment::bytes).sum() + active.bytes;
     }
 
-    /** See {@link io.raftd.node.port.Storage#indexBefore}. */
+    /** See {@link io.raftd.node.port.StorageSpace#indexBefore}. */
     public long indexBefore(long index, long bytes) {
         long found = 0;
         for (int i = sealed.size() - 1; i >= 0; i--) {
@@ -42,7 +42,7 @@ public record LogUsage(
         return 0;
     }
 
-    /** See {@link io.raftd.node.port.Storage#indexAfterOldest}. */
+    /** See {@link io.raftd.node.port.StorageSpace#indexAfterOldest}. */
     public long indexAfterOldest(long bytes) {
         long found = 0;
         for (Segment segment : sealed) {
@@ -54,7 +54,7 @@ public record LogUsage(
         return Long.MAX_VALUE;
     }
 
-    /** See {@link io.raftd.node.port.Storage#cutFor}. */
+    /** See {@link io.raftd.node.port.StorageSpace#cutFor}. */
     public long cutFor(long bytes) {
         long kept = active.bytes;
         for (int i = sealed.size() - 1; i >= 0; i--) {

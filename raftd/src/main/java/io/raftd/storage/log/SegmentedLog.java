@@ -402,7 +402,7 @@ public final class SegmentedLog {
         return entries;
     }
 
-    /** See {@link io.raftd.node.port.Storage#verify}. */
+    /** See {@link io.raftd.node.port.StorageRepair#verify}. */
     public long verify(long from) {
         long start = Math.min(Math.max(from, firstIndex()), active().nextIndex());
         return new LiveSegmentReader(disk, segments.get(holding(start))).verify(start);
@@ -536,9 +536,9 @@ public final class SegmentedLog {
     }
 
     /**
-     * Makes the log go on without its lost files; see {@link io.raftd.node.port.Storage#rewrite}.
-     * Returns false if the disk is full. The files before a gap stay on disk, but are no longer
-     * part of this log.
+     * Makes the log go on without its lost files; see
+     * {@link io.raftd.node.port.StorageRepair#rewrite}. Returns false if the disk is full. The
+     * files before a gap stay on disk, but are no longer part of this log.
      */
     public boolean rewrite(LogTail tail, long neededFrom) {
         batch.clear();
