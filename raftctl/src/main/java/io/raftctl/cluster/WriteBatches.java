@@ -11,16 +11,23 @@ import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Groups writes into batches that the nodes accept as a {@link WideTxn}. A write is a put, a
  * delete, or a nested transaction with up to three conditions and at most one put or delete. The
  * same writes give the same batches, so a pass whose consumer does nothing is a plan.
  *
+ * <p>A node may still refuse a batch as too large, for example a new leader with a lower limit. The
+ * consumer then throws that {@link Failure}, and gets the two halves of the batch, in order. The
+ * failure reaches the caller only if the batch cannot be split.
+ *
  * <p>Each object of Kubernetes gets a batch, and so a revision, of its own. kube-apiserver may cut
  * a slow watcher off within a revision. The watcher resumes after it, and never learns of the rest.
+ *
+ * @param <T> what the caller knows about a write, which may be just the write itself
  */
-public final class WriteBatches {
+public final class WriteBatches<T> {
 
     private static final int MAX_BYTES = 1 << 20;
 
@@ -29,17 +36,19 @@ public final class WriteBatches {
 
     private final int maxPutBytes;
     private final long maxBytes;
-    private final Consumer<List<Txn.Op>> to;
-    private final List<Txn.Op> batch = new ArrayList<>();
+    private final Function<T, Txn.Op> asWrite;
+    private final Consumer<List<T>> to;
+    private final List<T> batch = new ArrayList<>();
     private long bytes;
     private int inner;
     private boolean lastIsAlone;
     private long count;
 
     /** Goes by the limits of the nodes that have answered the client so far. */
-    public WriteBatches(ClusterClient client, Consumer<List<Txn.Op>> to) {
+    public WriteBatches(ClusterClient client, Function<T, Txn.Op> asWrite, Consumer<List<T>> to) {
         this.maxPutBytes = client.maxRequest();
         this.maxBytes = Math.min(MAX_BYTES, (long) client.smallestMaxRequest() + EXTRA_BYTES);
+        this.asWrite = asWrite;
         this.to = to;
     }
 
@@ -48,7 +57,8 @@ public final class WriteBatches {
      *
      * @param value the value that the key gets, or that it loses if it is deleted
      */
-    public void add(Txn.Op write, ByteString key, ByteString value) {
+    public void add(T item, ByteString key, ByteString value) {
+        Txn.Op write = asWrite.apply(item);
         checkSize(write.getPut());
         write.getTxn().getThenList().forEach(nested -> checkSize(nested.getPut()));
         int maxWrites = WideTxn.capacity(count, Math.max(inner, WideTxn.inner(write)));
@@ -59,7 +69,7 @@ public final class WriteBatches {
                 || bytes + write.getSerializedSize() > maxBytes) {
             flush();
         }
-        batch.add(write);
+        batch.add(item);
         lastIsAlone = alone;
         bytes += write.getSerializedSize();
         inner = Math.max(inner, WideTxn.inner(write));
@@ -79,8 +89,12 @@ public final class WriteBatches {
 
     /** Passes on the writes that wait. Call this after the last one. */
     public void flush() {
+        flush(this::passOn);
+    }
+
+    private void flush(Consumer<List<T>> consumer) {
         if (!batch.isEmpty()) {
-            to.accept(List.copyOf(batch));
+            consumer.accept(List.copyOf(batch));
             count++;
             batch.clear();
             bytes = 0;
@@ -88,7 +102,27 @@ public final class WriteBatches {
         }
     }
 
-    /** Returns the number of batches passed on. */
+    /**
+     * Works like {@link #flush()}, but does not split a job's only batch. This is for the verbs
+     * that promise to make a small change in one atomic write.
+     */
+    public void flushAtomicallyIfAlone() {
+        flush(count == 0 ? to : this::passOn);
+    }
+
+    private void passOn(List<T> items) {
+        try {
+            to.accept(items);
+        } catch (Failure e) {
+            if (e.code() != ErrorCode.TOO_LARGE || items.size() == 1) {
+                throw e;
+            }
+            passOn(items.subList(0, items.size() / 2));
+            passOn(items.subList(items.size() / 2, items.size()));
+        }
+    }
+
+    /** Returns the number of batches passed on. One that had to be split counts once. */
     public long count() {
         return count;
     }

@@ -204,8 +204,8 @@ final class ImportTarget implements AutoCloseable {
     }
 
     /** Returns batches that send the writes of {@link #put}, and fail if a condition does. */
-    WriteBatches batches() {
-        return new WriteBatches(client, this::write);
+    WriteBatches<Txn.Op> batches() {
+        return new WriteBatches<>(client, put -> put, this::write);
     }
 
     private void write(List<Txn.Op> puts) {

@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.WriteBatches;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
+import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -92,7 +93,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
     }
 
     private void copy(long checked) {
-        WriteBatches batches = target.batches();
+        WriteBatches<Txn.Op> batches = target.batches();
         LockQueues queues = new LockQueues();
         compare("Copying", item -> {
             if (!queues.offer(item)) {

@@ -153,10 +153,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         void run(ImportFile file, String activity, Consumer<Txn.Builder> changes)
                 throws IOException {
             try (ProgressReporter progress = globals().progress()) {
-                List<Txn.Put> batch = new ArrayList<>();
-                WriteBatches batches = new WriteBatches(client, full -> {
+                // The comparison is larger than the write, so it decides what fits.
+                var batches = new WriteBatches<Txn.Put>(client, Pass::comparison, batch -> {
                     process(batch, changes);
-                    batch.clear();
                     if (file.keys() >= KEYS_FOR_PROGRESS) {
                         progress.show(
                                 keys,
@@ -164,16 +163,12 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                                 activity + " key " + keys + " of " + file.keys());
                     }
                 });
-                file.forEach(put -> {
-                    // The comparison is larger than the write, so it decides what fits.
-                    batches.add(comparison(put), put.getKey(), put.getValue());
-                    batch.add(put);
-                });
+                file.forEach(put -> batches.add(put, put.getKey(), put.getValue()));
                 batches.flush();
             }
         }
 
-        /** Compares a batch and passes on its changes, in halves if a node finds it too large. */
+        /** Compares a batch and passes on its changes. */
         private void process(List<Txn.Put> batch, Consumer<Txn.Builder> changes) {
             try {
                 List<Txn.Op> puts = new ArrayList<>();
@@ -193,14 +188,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 created += missing;
                 replaced += puts.size() - missing;
             } catch (Failure e) {
-                if (e.code() != ErrorCode.TOO_LARGE) {
-                    throw e;
-                }
-                if (batch.size() == 1) {
-                    throw tooLarge(e, batch.get(0));
-                }
-                process(batch.subList(0, batch.size() / 2), changes);
-                process(batch.subList(batch.size() / 2, batch.size()), changes);
+                throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.get(0)) : e;
             }
         }
 
@@ -232,6 +220,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             return missing;
         }
 
+        /** The user sees this only once {@link WriteBatches} has cut a batch down to one key. */
         private static Failure tooLarge(Failure cause, Txn.Put put) {
             return cause.withMessage("'" + put.getKey().toStringUtf8() + "': " + cause.getMessage())
                     .withNext("remove that key from the file, or raise --max-request of raftd");

@@ -18,7 +18,6 @@ import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.Outcome;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.RestoreStep;
@@ -146,10 +145,6 @@ final class PrefixRestore {
         }
     }
 
-    /**
-     * Writes a batch. A leader that is new since the plan may reject it as too large. Each half is
-     * then written separately, unless the plan has promised one write.
-     */
     private void write(List<Txn.Op> changes, Comparison plan) {
         Request.Builder request = Request.newBuilder().setTxn(WideTxn.of(changes));
         if (writes == 0) {
@@ -157,13 +152,7 @@ final class PrefixRestore {
                     .setIndex(source.contents().index())
                     .setKeys(plan.restored));
         }
-        Outcome outcome = Store.of(client).attempt(request);
-        if (outcome.code() == ErrorCode.TOO_LARGE && changes.size() > 1 && !plan.isAtomic()) {
-            write(changes.subList(0, changes.size() / 2), plan);
-            write(changes.subList(changes.size() / 2, changes.size()), plan);
-            return;
-        }
-        revision = Failure.check(outcome).response().getTxn().getRevision();
+        revision = Store.of(client).call(request).getTxn().getRevision();
         writes++;
         changesWritten += changes.size();
         globals.invocation().changed();
@@ -199,7 +188,7 @@ final class PrefixRestore {
     private final class Comparison {
         private final KeyCursor<KeyValue> current = KeyCursor.over(range, this::read);
         private final KeyMerge merge = new KeyMerge(current, this::delete);
-        private final WriteBatches batches;
+        private final WriteBatches<Txn.Op> batches;
         private final LongConsumer surplus =
                 globals.delayedProgress().begin("Reading the keys to delete", ByteMeters.UNKNOWN);
 
@@ -221,7 +210,7 @@ final class PrefixRestore {
         Comparison(Consumer<List<Txn.Op>> to) {
             // The first read connects to the leader, which then announces its size limit.
             current.peek();
-            batches = new WriteBatches(client, to);
+            batches = new WriteBatches<>(client, write -> write, to);
         }
 
         Comparison run() {
@@ -237,7 +226,7 @@ final class PrefixRestore {
                     },
                     this::skip);
             merge.end();
-            batches.flush();
+            batches.flushAtomicallyIfAlone();
             return this;
         }
 

@@ -137,22 +137,21 @@ final class Undo {
     void run(LongConsumer progress) {
         changes.keepHistory();
         changes.catchUp();
-        List<Reversal> batch = new ArrayList<>();
-        WriteBatches batches = new WriteBatches(probe.client(), full -> {
-            send(List.copyOf(batch));
-            batch.clear();
-            progress.accept(reversed);
-        });
+        WriteBatches<Reversal> batches =
+                new WriteBatches<>(probe.client(), Reversal::write, batch -> {
+                    send(batch);
+                    progress.accept(reversed);
+                });
         for (Reversal reversal : plan.reversed()) {
-            batches.add(reversal.write(), reversal.key(), reversal.value());
-            batch.add(reversal);
+            batches.add(reversal, reversal.key(), reversal.value());
         }
-        batches.flush();
+        batches.flushAtomicallyIfAlone();
     }
 
     private void send(List<Reversal> batch) {
-        List<Reversal> due =
-                batch.stream().filter(r -> r.obstacle() == null && !r.isEmpty()).toList();
+        List<Reversal> due = batch.stream()
+                .filter(r -> !r.isDone() && r.obstacle() == null && !r.isEmpty())
+                .toList();
         if (due.isEmpty()) {
             return;
         }

@@ -64,8 +64,9 @@ class SmallRequestsIT {
     void theNodeAcceptsFullBatchesOfConditionalWrites() {
         try (ClusterClient client = cli.globals().clients().create()) {
             Failure.check(client.barrier());
-            WriteBatches batches = new WriteBatches(
+            WriteBatches<Txn.Op> batches = new WriteBatches<>(
                     client,
+                    write -> write,
                     writes -> Failure.check(client.call(
                             Request.newBuilder()
                                     .setTxn(Txn.newBuilder().addAllThen(writes))

@@ -1,0 +1,80 @@
+package io.raftctl.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.cli.Cli;
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests a merging import into nodes that accept less than they have announced. */
+class MergingImportTest {
+    private static final int LIMIT = 1000;
+    private static final long REVISION = 100;
+
+    private final FakeCluster cluster = new FakeCluster();
+    private final List<KeyValue> stored = new CopyOnWriteArrayList<>();
+    private final SampleDatabase etcd = new SampleDatabase(1);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private Cli.Result merge() {
+        cluster.on(OpCase.TXN, (node, request, body) -> answer(request.getTxn()));
+        return cluster.cli().stdin(etcd.backup()).run("import", "etcd", "--merge", "--file", "-");
+    }
+
+    private Answer answer(Txn txn) {
+        if (txn.getSerializedSize() > LIMIT) {
+            return Answer.failed(ErrorCode.TOO_LARGE, "over the limit");
+        }
+        TxnResult.Builder result = TxnResult.newBuilder().setRevision(REVISION);
+        for (Txn.Op op : txn.getThenList()) {
+            if (op.hasRange()) {
+                result.addResultsBuilder().addAllItems(stored);
+            } else {
+                Txn.Put put = op.getTxn().getThen(0).getPut();
+                stored.add(KeyValue.newBuilder()
+                        .setKey(put.getKey())
+                        .setValue(put.getValue())
+                        .build());
+                result.addResultsBuilder();
+            }
+        }
+        return Answer.of(Response.newBuilder().setTxn(result));
+    }
+
+    private List<String> storedKeys() {
+        return stored.stream().map(item -> item.getKey().toStringUtf8()).toList();
+    }
+
+    @Test
+    void batchThatIsTooLargeIsWrittenInParts() {
+        List<String> keys = List.of("a", "b", "c", "d", "e");
+        keys.forEach(key -> etcd.put(key, "x".repeat(LIMIT / 3), 0));
+        Cli.Result result = merge();
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(storedKeys()).isEqualTo(keys);
+    }
+
+    @Test
+    void errorNamesTheKeyThatIsTooLargeByItself() {
+        etcd.put("a", "small", 0).put("b", "x".repeat(LIMIT), 0).put("c", "small", 0);
+        Cli.Result result = merge();
+        assertThat(result.exit()).isEqualTo(ErrorCode.PARTLY_DONE.exit());
+        assertThat(result.err())
+                .contains("stopped after 1 key", "the key 'b' as too large", "--max-request");
+        assertThat(storedKeys()).containsExactly("a");
+    }
+}
