@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -190,7 +191,8 @@ class ClientEngineTest {
 
     @Test
     void driverReceivesAnswersUntilTheLastOne() {
-        assertThat(watch(TcpStream.FACTORY)).containsExactly("first", "second", "last");
+        assertThat(watch(new SocketNetwork(TcpStream.FACTORY)))
+                .containsExactly("first", "second", "last");
         assertThat(node.requests).hasSize(1);
     }
 
@@ -198,8 +200,11 @@ class ClientEngineTest {
     void worksOverAWrappedStreamWithShortWrites() {
         AtomicInteger written = new AtomicInteger();
 
-        List<String> answers = watch((endpoint, selector, attachment) -> new ByteByByte(
-                TcpStream.FACTORY.create(endpoint, selector, attachment), selector, written));
+        List<String> answers =
+                watch(new SocketNetwork((endpoint, selector, attachment) -> new ByteByByte(
+                        TcpStream.FACTORY.create(endpoint, selector, attachment),
+                        selector,
+                        written)));
 
         assertThat(answers).containsExactly("first", "second", "last");
         assertThat(written).hasValueGreaterThan(node.requests.get(0).getSerializedSize());
@@ -207,20 +212,21 @@ class ClientEngineTest {
 
     @Test
     void clientsOwnSlownessDoesNotCountAsTheNodesSilence() {
-        Duration dialTimeout = Duration.ofSeconds(2);
+        Duration dialTimeout = TIMEOUT.dividedBy(2);
         options = new ClientOptions(List.of(node.endpoint()), TIMEOUT, dialTimeout);
+        AtomicLong skipped = new AtomicLong();
         AtomicInteger dials = new AtomicInteger();
-
-        watch((endpoint, selector, attachment) -> {
-            if (dials.incrementAndGet() == 1) {
-                await().pollDelay(dialTimeout).until(() -> true);
-            }
+        Network sockets = new SocketNetwork((endpoint, selector, attachment) -> {
+            // The client itself seems to need the whole dial timeout to create the stream.
+            skipped.set(dialTimeout.toNanos());
+            dials.incrementAndGet();
             return new ByteByByte(
                     TcpStream.FACTORY.create(endpoint, selector, attachment),
                     selector,
                     new AtomicInteger());
         });
 
+        assertThat(watch(new ClockAhead(sockets, skipped))).endsWith("last");
         assertThat(dials).hasValue(1);
     }
 
@@ -228,14 +234,14 @@ class ClientEngineTest {
      * Sends one request, which the node answers four times. Returns the messages that reached the
      * request's driver.
      */
-    private List<String> watch(ByteStream.Factory streams) {
+    private List<String> watch(Network network) {
         node.script((request, body, exchange) -> {
             for (String message : List.of("first", "second", "last", "too late")) {
                 exchange.answer(ErrorCode.OK, message);
             }
         });
-        try (ClientEngine engine = new ClientEngine(options, null, new ClusterMemory(), streams)) {
-            long now = System.nanoTime();
+        try (ClientEngine engine = new ClientEngine(options, null, new ClusterMemory(), network)) {
+            long now = network.nanoTime();
             Collecting driver = new Collecting(
                     new RetryingRequest(
                             engine.routes(), RetryPolicy.READ, null, now, TIMEOUT.toNanos()),
@@ -301,6 +307,39 @@ class ClientEngineTest {
         @Override
         public void interrupted() {
             routing.interrupted();
+        }
+    }
+
+    /** A real network whose clock a test can move ahead, by {@code skipped} ns. */
+    private record ClockAhead(Network real, AtomicLong skipped) implements Network {
+        @Override
+        public long nanoTime() {
+            return real.nanoTime() + skipped.get();
+        }
+
+        @Override
+        public void await(long until) throws IOException {
+            real.await(until - skipped.get());
+        }
+
+        @Override
+        public ByteStream stream(Endpoint endpoint, NodeConnection connection) {
+            return real.stream(endpoint, connection);
+        }
+
+        @Override
+        public List<NodeConnection> takeReadable() {
+            return real.takeReadable();
+        }
+
+        @Override
+        public void wake() {
+            real.wake();
+        }
+
+        @Override
+        public void close() throws IOException {
+            real.close();
         }
     }
 
