@@ -30,7 +30,8 @@
  * because n1 was down, was prolonged because n3 was stopped, and ended when n3 was started and n2
  * was elected.
  *
- * <p>Journals may be missing or incomplete. Whatever they do not show is reported as unknown.
+ * <p>Journals may be missing or incomplete. Whatever they do not show is reported as unknown. This
+ * package may lose rules but gains none, because "unknown" is a right answer.
  */
 @NullMarked
 package io.raftctl.events.timeline;
