@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.gson.JsonObject;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.sim.Check;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Violation;
@@ -129,7 +130,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 words);
         boolean mayUncover =
                 words.contains("update") && truth.world().leader() == null && hidesACutLink();
-        truth.judges("advice is accepted", !mayUncover);
+        truth.judges(Check.ADVICE_IS_ACCEPTED, !mayUncover);
         Workstation.Result result = raftctl.run(
                 words.contains("wait") && !words.contains("--timeout")
                         ? Stream.concat(words.stream(), Stream.of("--timeout", "15s"))

@@ -5,6 +5,7 @@ import static io.raftctl.sim.Workstation.text;
 
 import com.google.gson.JsonObject;
 import io.raftd.raft.model.Member;
+import io.raftd.sim.Check;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
@@ -40,7 +41,7 @@ record CauseCheck(Truth truth, Workstation raftctl) {
                 .filter(cause -> !text(cause, "severity").equals("NOTE"))
                 .toList();
         if (!truth.judges(
-                "no cause is hidden",
+                Check.NO_CAUSE_IS_HIDDEN,
                 !doctor.json().has("error") && !names(causes, List.of("NOT_FORMED")))) {
             Violation.unless(
                     truth.voters().stream().map(truth::machine).noneMatch(truth::isInPlace),
@@ -83,7 +84,8 @@ record CauseCheck(Truth truth, Workstation raftctl) {
         List<SimNode> members =
                 truth.committed().members().stream().map(truth::machine).toList();
         if (!truth.judges(
-                "one cause", !causes.isEmpty() || members.stream().noneMatch(this::hasMildFault))) {
+                Check.ONE_CAUSE,
+                !causes.isEmpty() || members.stream().noneMatch(this::hasMildFault))) {
             return;
         }
         boolean right;

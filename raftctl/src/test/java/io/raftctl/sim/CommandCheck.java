@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
+import io.raftd.sim.Check;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
@@ -103,11 +104,11 @@ final class CommandCheck {
                 "A command hangs: %s",
                 result);
         if (result.exit() == Workstation.Result.KILLED
-                || !truth.judges("exit code", truth.troubles().wereSteadyAt(startedAt))) {
+                || !truth.judges(Check.EXIT_CODE, truth.troubles().wereSteadyAt(startedAt))) {
             return result;
         }
         Violation.unless(
-                !truth.judges("command succeeds", safe) || result.exit() == 0,
+                !truth.judges(Check.COMMAND_SUCCEEDS, safe) || result.exit() == 0,
                 "A safe command fails: %s",
                 result);
         Violation.unless(
@@ -166,7 +167,7 @@ final class CommandCheck {
         world.events().run(world.events().now() + SECOND / 2);
         boolean commits = writer.commitsWithin(truth.commitBound());
         Violation.unless(
-                !truth.judges("approved is safe", truth.troubles().wereSteadyAt(startedAt))
+                !truth.judges(Check.APPROVED_IS_SAFE, truth.troubles().wereSteadyAt(startedAt))
                         || commits,
                 "Approved is not safe: nothing commits after %s",
                 approved);

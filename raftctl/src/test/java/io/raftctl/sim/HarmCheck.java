@@ -6,6 +6,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
+import io.raftd.sim.Check;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
@@ -86,7 +87,7 @@ final class HarmCheck {
                 && status.role() == Event.RoleName.LEADER
                 && status.term() == event.term()
                 && truth.judges(
-                        "help does no harm",
+                        Check.HELP_DOES_NO_HARM,
                         truth.troubles().wereSteadyAt(world.events().now()))) {
             check(requireNonNull(status.membership().configuration()), changed.configuration());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.VerbThread;
 import io.raftd.fixture.Sample;
+import io.raftd.sim.JudgedShares;
 import io.raftd.sim.Judgements;
 import io.raftd.sim.Violation;
 import io.raftd.testing.TestRun;
@@ -42,19 +43,19 @@ class OperatorTest {
     private static final Path REPORTS = Path.of("target", "operator");
     private static final int REPORTED_LINES = 100_000;
 
-    private Judgements judgements = new Judgements();
+    private JudgedShares judged = JudgedShares.NONE;
     private int runs;
 
     @AfterEach
     void checksHaveJudged() {
         if (runs > 0) {
-            System.out.println(runs + " runs, " + judgements);
-            judgements.check(runs);
+            System.out.println(runs + " runs, " + judged);
+            judged.checkFloors();
         }
     }
 
     private synchronized <K> Set<K> counted(Set<K> seen, Judgements ofRun) {
-        judgements = judgements.plus(ofRun);
+        judged = judged.plus(ofRun.shares());
         runs++;
         return seen;
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.gson.JsonObject;
 import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
+import io.raftd.sim.Check;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Violation;
 import java.io.IOException;
@@ -61,7 +62,7 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                 .orElse(0);
         Violation.unless(
                 !truth.judges(
-                                "recovery",
+                                Check.RECOVERY,
                                 plan.exit() == 0
                                         || applied > 0 && !areOnlyJoinersLeft(survivors, root))
                         || plan.exit() == 0,

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import io.raftctl.sim.Downtime.Period;
 import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
+import io.raftd.sim.Check;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.SimPlan;
@@ -122,7 +123,7 @@ final class StoryCheck {
                 && real.paused.stream().allMatch(downtime::hasJournal)
                 && real.witnesses.stream().anyMatch(downtime::hasJournal);
         Violation.unless(
-                !truth.judges("outage is told", isIntact(real) && traced || witnessed)
+                !truth.judges(Check.OUTAGE_IS_TOLD, isIntact(real) && traced || witnessed)
                         || !told.isEmpty(),
                 "The story omits an outage: {%s}",
                 real);
@@ -130,8 +131,8 @@ final class StoryCheck {
                 && !told.isEmpty()
                 && real.leaders.stream().allMatch(downtime::hasJournal);
         if (real.isOver()) {
-            truth.judges("outage is explained", sharp && isIntact(real));
-            truth.judges("outage has a length", sharp && isMeasurable(real));
+            truth.judges(Check.OUTAGE_IS_EXPLAINED, sharp && isIntact(real));
+            truth.judges(Check.OUTAGE_HAS_A_LENGTH, sharp && isMeasurable(real));
         }
         if (!sharp) {
             return;
@@ -182,7 +183,7 @@ final class StoryCheck {
         boolean stall = factors(told, "began")
                 .allMatch(factor ->
                         Set.of("behind", "disk_stalled", "silent").contains(text(factor, "kind")));
-        if (!truth.judges("told outage is true", !slow || !stall)) {
+        if (!truth.judges(Check.TOLD_OUTAGE_IS_TRUE, !slow || !stall)) {
             return;
         }
         List<Period> real =

@@ -8,6 +8,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.sim.Check;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** What is really the case in a simulated cluster. None of it comes from raftctl's code. */
 record Truth(Simulator world, Troubles troubles) {
     /** Counts one case of a check, and returns {@code judged}. */
-    boolean judges(String check, boolean judged) {
+    boolean judges(Check check, boolean judged) {
         return world.judgements().judges(check, judged);
     }
 

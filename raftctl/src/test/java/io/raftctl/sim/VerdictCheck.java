@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
+import io.raftd.sim.Check;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
@@ -118,7 +119,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
             String id = member.replica().node();
             Violation.unless(
                     !truth.hasFailed(member)
-                            || !truth.judges("verdict names node", truth.isKnown(member))
+                            || !truth.judges(Check.VERDICT_NAMES_NODE, truth.isKnown(member))
                             || reasons.stream()
                                     .anyMatch(reason -> text(reason, "node").equals(id)),
                     "The verdict does not name the node %s: %s",
@@ -129,7 +130,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
             if (link.cut()
                     && truth.joinsRunningMembers(link)
                     && truth.judges(
-                            "verdict names link",
+                            Check.VERDICT_NAMES_LINK,
                             truth.isInPlace(link.from()) && truth.isInPlace(link.to()))) {
                 Violation.unless(
                         reasons.stream().anyMatch(reason -> names(reason, link)),
@@ -179,7 +180,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         if (health.exit() == ErrorCode.NO_QUORUM.exit()) {
             Violation.unless(spare == 0, "The verdict spares voters in an outage: %s", health);
             Violation.unless(
-                    !truth.judges("verdict of outage", !truth.isSlow())
+                    !truth.judges(Check.VERDICT_OF_OUTAGE, !truth.isSlow())
                             || !writer.commitsWithin(SECOND)
                             || beginsToRefuse(health)
                             || beginsToStall()

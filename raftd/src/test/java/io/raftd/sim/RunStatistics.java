@@ -27,9 +27,9 @@ public record RunStatistics(
         long unknown,
         Map<Fault, Long> faultCounts,
         Map<String, Long> deaths,
-        Judgements judgements) {
+        JudgedShares judged) {
     public static final RunStatistics NONE =
-            new RunStatistics(0, 0, 0, 0, 0, Map.of(), Map.of(), new Judgements());
+            new RunStatistics(0, 0, 0, 0, 0, Map.of(), Map.of(), JudgedShares.NONE);
 
     public RunStatistics plus(RunStatistics other) {
         Map<Fault, Long> faultSums = new EnumMap<>(Fault.class);
@@ -45,7 +45,12 @@ public record RunStatistics(
                 unknown + other.unknown,
                 faultSums,
                 crashSums,
-                judgements.plus(other.judgements));
+                judged.plus(other.judged));
+    }
+
+    public RunStatistics withJudged(JudgedShares shares) {
+        return new RunStatistics(
+                runs, events, virtualNs, done, unknown, faultCounts, deaths, shares);
     }
 
     /** Returns the kinds of faults that never had an effect. */

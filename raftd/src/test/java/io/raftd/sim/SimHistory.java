@@ -110,7 +110,9 @@ final class SimHistory {
             excused.put(node, revision - 1);
         }
         world.judgements()
-                .judges("length of history", oldest(node) == committed.totals().oldest());
+                .judges(
+                        Check.LENGTH_OF_HISTORY,
+                        oldest(node) == committed.totals().oldest());
         return revision <= oldest(node);
     }
 

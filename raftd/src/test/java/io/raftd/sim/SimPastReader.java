@@ -45,7 +45,7 @@ final class SimPastReader {
         List<Item> expected = committed.keysAt(revision);
         if (store.isDiscarded()
                 || !store.keepsHistory()
-                || !world.judgements().judges("read of the past", expected != null)) {
+                || !world.judgements().judges(Check.READ_OF_THE_PAST, expected != null)) {
             return;
         }
         Reader reader = services.readers().open(loss -> {});

@@ -505,7 +505,7 @@ public final class Simulator {
                 workload.unknown(),
                 faultCounts,
                 crashPoints.deaths(),
-                judgements);
+                judgements.shares());
     }
 
     /**

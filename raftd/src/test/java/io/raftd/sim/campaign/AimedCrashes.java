@@ -17,9 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 final class AimedCrashes {
     private final Set<String> covered = ConcurrentHashMap.newKeySet();
 
-    /** Returns the totals of the plan's run and of its repetitions. */
+    /**
+     * Returns the totals of the plan's run and of its repetitions. The judged shares are those of
+     * the first run alone, because the repetitions are not independent of it.
+     */
     RunStatistics simulate(SimPlan plan) {
-        return repeat(plan, Set.of(), Campaign.simulate(plan));
+        RunStatistics first = Campaign.simulate(plan);
+        return repeat(plan, Set.of(), first).withJudged(first.judged());
     }
 
     private RunStatistics repeat(SimPlan plan, Set<String> aims, RunStatistics run) {

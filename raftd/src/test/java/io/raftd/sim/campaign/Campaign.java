@@ -51,7 +51,7 @@ final class Campaign {
             for (Future<?> worker : all) {
                 worker.get();
             }
-            campaign.totals.judgements().check(campaign.totals.runs());
+            campaign.totals.judged().checkFloors();
             return campaign.totals;
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Error error ? error : new AssertionError(e.getCause());

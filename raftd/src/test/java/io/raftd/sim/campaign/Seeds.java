@@ -33,7 +33,7 @@ final class Seeds {
                         totals.unknown(),
                         list(totals.faultCounts()),
                         list(totals.deaths()),
-                        totals.judgements());
+                        totals.judged());
     }
 
     private static String list(Map<?, Long> counts) {
