@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * Finds members that run at another address than the Raft configuration has for them, for example
- * after a restart on a new IP address, and advises how to correct that.
+ * after a restart on a new IP address, and advises how to correct that. Each result is a
+ * {@link Finding}: one problem, with its advice.
  */
 public final class AddressFindings {
     private enum Kind {

@@ -8,15 +8,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health of a cluster as raftctl reports it. The client library has judged the polled statuses
- * in {@code view}, and lists its objections as "reasons". raftctl has further {@link Rules}, which
- * can make a healthy cluster degraded, but never unavailable.
+ * The health of a cluster as raftctl reports it. It has two sources. {@code view} has the statuses
+ * from one poll of the nodes, and the problems that the client library has found in them, which it
+ * calls "reasons". raftctl checks the same statuses with further {@link Rules}. Those can make a
+ * healthy cluster degraded, but never unavailable.
  *
  * @param ofRules what those further rules have found, including notes that do not affect the health
  */
 public record Assessment(ClusterView view, List<Finding> ofRules) {
     /**
-     * One objection to the cluster's health, from the library or from a rule.
+     * One problem that keeps the cluster from being healthy, as found by the client library or by a
+     * rule.
      *
      * @param node the affected node, or null if it concerns several or the whole cluster
      */

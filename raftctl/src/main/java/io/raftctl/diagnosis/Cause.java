@@ -59,8 +59,8 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /**
-     * Returns the {@link #message} for the start of a line, with a capital letter if it may have
-     * one.
+     * Returns the {@link #message} for the start of a line, with a capital letter, unless it starts
+     * with a word that must keep its case, such as a node's id.
      */
     public String headline() {
         return capitalized(root(), message());
@@ -122,15 +122,16 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /**
-     * Returns the lines that say what the problem means: the remarks with which the root's advice
-     * starts, and then the outcomes.
+     * Returns the lines that say what the problem means: first the explanatory lines at the start
+     * of the root's advice, which ask for no action, and then the outcomes.
      */
     public List<String> meaning() {
         return meaning(outcome -> capitalized(outcome, outcome.brief()) + ".");
     }
 
     /**
-     * Returns the {@link #meaning()} as {@code doctor} prints it, with the code of each outcome.
+     * Returns the {@link #meaning()} as {@code raftctl doctor} prints it, with the code of each
+     * outcome, such as NO_QUORUM.
      */
     public List<String> codedMeaning() {
         return meaning(outcome -> outcome.code() + ": " + outcome.message());
@@ -168,9 +169,9 @@ public record Cause(ClusterView view, List<Finding> findings) {
 
     /**
      * Returns what the operator should do. That is the advice of the root, because curing the root
-     * usually cures the rest. The advice of another finding is added if the root has none, or if it
-     * is an outcome that needs another kind of action (a "deed", such as starting a node or
-     * recovering the cluster). No line is given twice.
+     * usually cures the rest. The advice of another finding is added if the root has none, or if
+     * that finding is an outcome whose advice needs a kind of action that is not listed yet (a
+     * "deed", such as starting a node or recovering the cluster). No line is given twice.
      */
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>(

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * one problem for one fault. A finding joins a group if a finding there explains it, or if the root
  * of the group is the same problem on another node. Otherwise it starts a group of its own.
  *
- * <p>Each kind has a role in {@link FindingCode}. A fault, such as a dead disk, explains the
- * symptoms of its node, such as lag. Both explain outcomes for the whole cluster, such as a lost
- * quorum.
+ * <p>Which finding explains which depends on the roles that {@link FindingCode} gives their kinds:
+ * fault, symptom or outcome. A fault, such as a dead disk, explains the symptoms of its node, such
+ * as lag. Faults and symptoms both explain outcomes for the whole cluster, such as a lost quorum.
  */
 public final class Causes {
     private final ClusterView view;
@@ -60,7 +60,8 @@ public final class Causes {
 
     /**
      * Returns whether the advice for an outcome is aimed at this cause. If several causes explain
-     * the outcome, such a one is preferred: "start n3" then stands under "n3 is unreachable".
+     * the outcome, the outcome joins the one at which its advice is aimed. The advice "start n3"
+     * for a lost quorum is then printed under "n3 is unreachable".
      */
     private static boolean isCuredWith(Cause cause, Finding outcome) {
         List<String> nodes =
@@ -108,8 +109,9 @@ public final class Causes {
     }
 
     /**
-     * Returns whether a link fails because a node that has moved calls a peer at an old address.
-     * While nobody could reach that node, it has missed the change of the peer's address.
+     * Returns whether a link fails because a node that has moved still connects to a peer's old
+     * address. The move is then the root cause: nobody could reach the moved node, so it has missed
+     * the change of the peer's address.
      */
     private boolean dialsOldAddress(Finding move, Finding link) {
         return move.code() == FindingCode.MOVED
@@ -122,8 +124,9 @@ public final class Causes {
     }
 
     /**
-     * Returns whether the finding is the move of a member whose id another member has too, as while
-     * one replaces the other. The move of one does not explain that the other is unreachable.
+     * Returns whether the finding says that a member has moved, and another member has the same id.
+     * That happens while one of them is replacing the other. The move of one does not explain that
+     * the other is unreachable.
      */
     private boolean isMoveOfANamesake(Finding finding) {
         return finding.code() == FindingCode.MOVED
@@ -137,8 +140,9 @@ public final class Causes {
     }
 
     /**
-     * Returns whether the cause is about links, but is not a broken link between the symptom's node
-     * and the leader. Other links cannot explain that the node lags or is cut off.
+     * Returns whether the cause concerns several nodes, such as a broken link, but is not a broken
+     * link between the symptom's node and the leader. Such a cause cannot explain that the node
+     * lags or is cut off.
      */
     private boolean sparesLeadersLink(Finding cause, Finding symptom) {
         String leader = view.leader();
@@ -161,10 +165,10 @@ public final class Causes {
     }
 
     /**
-     * Returns what must be equal for two nodes to share a report: the finding's declared values,
-     * and the actions and commands of its advice. The wording plays no part. The node's own id and
-     * addresses are blanked in each value, so that the paths /data/n1 and /data/n2 count as equal,
-     * and so do the arguments caught-up=n1 and caught-up=n2.
+     * Returns what must be equal for two nodes to share a report: the values that were passed to
+     * {@link Finding#groupedBy}, and the actions and commands of its advice. The wording plays no
+     * part. The node's own id and addresses are blanked in each value, so that the paths /data/n1
+     * and /data/n2 count as equal, and so do the arguments caught-up=n1 and caught-up=n2.
      *
      * <p>The advice for members that have moved is not compared, because the command for one of
      * them also tells the cluster where the others are.

@@ -11,19 +11,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One problem of a cluster, or a note on it, with advice for the operator. The texts are only
- * printed. Whatever raftctl decides about a finding, it decides by the other components.
+ * One problem of a cluster, or a note on it, with advice for the operator. {@code message} and
+ * {@code brief} are only printed. raftctl never parses them, but bases its decisions on the other
+ * fields.
  *
  * @param nodes the ids of the affected nodes, or none if the finding concerns the whole cluster
  * @param message a self-contained description
  * @param brief the description for places that have one line for it and do not print the code
  * @param mayCapitalize whether the two descriptions may get a capital letter at the start of a
  *     line. They must not if they start with a node's id.
- * @param next the one command that {@code doctor -o json} suggests under the key {@code next}
+ * @param next the one command that {@code raftctl doctor -o json} suggests under the key
+ *     {@code next}
  * @param steps what an operator should do, one line each
  * @param evidence the measurements that {@code doctor} prints, by JSON key. Each is a String, Long,
  *     Boolean or list of strings.
- * @param groupValues see {@link #groupedBy}. If it is null, the finding is reported for each node.
+ * @param groupValues the values that must be equal for this finding to be reported together with
+ *     the same finding on other nodes ({@link #groupedBy}). If it is null, the finding is always
+ *     reported separately.
  */
 public record Finding(
         FindingCode code,
@@ -42,7 +46,8 @@ public record Finding(
 
     /**
      * Creates a finding whose only advice is the command {@code next}. If it has nodes, the message
-     * is assumed to start with an id; see {@link #startingWithAWord}.
+     * is assumed to start with a node's id, and so is never capitalized. Call
+     * {@link #startingWithAWord} if it does not.
      */
     public static Finding of(FindingCode code, List<String> nodes, String message, Step next) {
         return new Finding(
@@ -100,7 +105,10 @@ public record Finding(
         return new Finding(code, nodes, message, brief, mayCapitalize, next, steps, evidence, all);
     }
 
-    /** Returns a copy with one more item of {@link #evidence}, as do the three methods below. */
+    /**
+     * Returns a copy with one more item of {@link #evidence}. The overloads do the same for the
+     * other types of value.
+     */
     public Finding with(String name, long number) {
         return and(name, number);
     }

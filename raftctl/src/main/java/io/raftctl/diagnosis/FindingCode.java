@@ -13,20 +13,25 @@ import java.util.Arrays;
 
 /**
  * The table of all kinds of finding, that is, of the problems and notes that raftctl can report.
- * Each row gives the severity, and says how the kind relates to others; {@link FindingDefinition}
- * explains the methods.
+ * Each row gives the severity, and says how the kind relates to others. A finding that another one
+ * <i>explains</i> is reported under that one, and not on its own.
  *
- * <p>The order matters, because a finding can be explained only by a kind above its own. Scripts
- * depend on the names, so they must never change.
+ * <p>{@code as} sets the kind's role: a FAULT of a node explains the SYMPTOMs of that node, and
+ * both explain an OUTCOME for the whole cluster. {@code dueTo} names further kinds that explain
+ * this one. {@code from} names the problem of the client library that this kind stands for, and
+ * {@code lasting} marks a problem that does not end by itself.
+ *
+ * <p>The order matters, because a finding can be explained only by a kind that is listed earlier.
+ * Scripts depend on the names, so they must never change.
  */
 public enum FindingCode {
-    /** Replicas differ at the same log index. */
+    /** Two replicas have different contents at the same log index. */
     DIVERGED(error().as(FAULT).from(Code.DIVERGED, ReasonFinding::diverged)),
     /** One term has two leaders, which violates Raft's safety. */
     TWO_LEADERS(error()),
     /**
-     * No node answers. Only views that keep polling show this, such as the dashboard. A single
-     * command fails instead.
+     * No node answers. Only displays that keep polling, such as the dashboard, report this as a
+     * finding. A command that polls once fails with an error instead.
      */
     NO_ANSWER(error()),
     NOT_FORMED(error().from(Code.NOT_FORMED, ReasonFinding::notFormed)),
@@ -37,7 +42,7 @@ public enum FindingCode {
     DAMAGED(warning().as(FAULT).from(Code.DAMAGED, ReasonFinding::damaged)),
     /** A member runs at another address than the Raft configuration has for it. */
     MOVED(warning().as(FAULT)),
-    /** A replica that was removed still runs. */
+    /** A node that was removed from the cluster still runs. */
     REMOVED_ANSWERS(warning()),
     UNREACHABLE(warning()
             .as(FAULT)
@@ -62,7 +67,10 @@ public enum FindingCode {
     /** A lagging member makes no progress. */
     STALLED(warning().as(SYMPTOM).from(Code.STALLED, ReasonFinding::stalled)),
     TRANSFER_STALLED(warning().as(SYMPTOM)),
-    /** A node takes seconds to apply one large entry, or the leader has no time for a read. */
+    /**
+     * A node takes seconds to apply one large entry, or the leader is too busy to answer a read in
+     * time.
+     */
     BUSY(warning().as(SYMPTOM).from(Code.BUSY, ReasonFinding::busy)),
     LAGGING(warning().as(SYMPTOM).from(Code.LAGGING, ReasonFinding::lagging)),
     /** A node still acts as the leader of an older term. */
@@ -80,7 +88,8 @@ public enum FindingCode {
     /** A learner is far behind but catching up. */
     LEARNER_BEHIND(note().as(SYMPTOM)),
     /**
-     * A node's state could not be compared, because no other node had a digest for the same index.
+     * A node's state machine could not be compared with the others, because no other node had a
+     * hash of its state at the same log index.
      */
     NOT_COMPARED(note().as(SYMPTOM)),
     JOURNAL_UNREAD(note().as(SYMPTOM)),
@@ -104,8 +113,9 @@ public enum FindingCode {
     /** The autopilot, with which the leader adds and repairs members, needs a person to act. */
     AUTOPILOT_BLOCKED(warning()),
     /**
-     * If the nodes named in a {@code --bootstrap} option all lost their disks, they would form a
-     * second cluster, while the other voters still have a quorum in this one.
+     * If the nodes named in a {@code --bootstrap} option (the list of a cluster's initial members)
+     * all lost their disks, they would form a second cluster, while the other voters still have a
+     * quorum in this one.
      */
     STALE_BOOTSTRAP(warning()),
     /** The leader changed often in the last ten minutes. */
@@ -155,14 +165,17 @@ public enum FindingCode {
     FEATURE_LEVEL(note()),
     /** Authentication is on, but the nodes do not use TLS. */
     PLAIN_PASSWORDS(note()),
-    /** A member's --join lists no other member, so it could not rejoin on an empty disk. */
+    /**
+     * A member's option {@code --join}, the addresses at which it asks to be added, lists no other
+     * member. So it could not rejoin if it lost its disk.
+     */
     STALE_JOIN(note()),
     EVEN_VOTERS(note()),
     SINGLE_VOTER(note()),
     SHARED_HOST(note()),
     /** A node is waiting to be added to the cluster. */
     WAITING(note()),
-    /** A node waits for the other nodes in its bootstrap list. */
+    /** A node waits for the other initial members in its {@code --bootstrap} list. */
     FORMING(note()),
     /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(note()),

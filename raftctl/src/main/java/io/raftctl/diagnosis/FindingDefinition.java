@@ -16,14 +16,20 @@ final class FindingDefinition {
      * reported on its own, but under the one that explains it.
      */
     enum Role {
-        /** It takes part only in the relations that are declared with {@link #dueTo}. */
+        /**
+         * It explains, and is explained by, only those kinds for which {@link #dueTo} or a special
+         * rule in {@link Causes} says so.
+         */
         PLAIN,
         /**
          * A node or a link has failed. That explains the symptoms of that node and, if it is a
          * voter, the outcomes.
          */
         FAULT,
-        /** A node does not keep up, for example it lags. A fault of that node may be why. */
+        /**
+         * A node does not keep up, for example it lags. A fault of that node explains this, if
+         * there is one.
+         */
         SYMPTOM,
         /** A consequence for the whole cluster, such as a lost quorum. */
         OUTCOME

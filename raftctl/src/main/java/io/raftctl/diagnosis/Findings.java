@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the findings of one poll of a cluster: its problems, each with advice. They have two
- * sources. The client library lists "reasons" why the polled {@code view} is unhealthy, and raftctl
- * applies its own {@link Rules}.
+ * sources. {@code view} has the statuses that the nodes gave, and the problems that the client
+ * library has found in them, which it calls "reasons". raftctl checks the same statuses with its
+ * own {@link Rules}.
  *
  * @param ofRules what those rules have found in the view
  * @param hasKeys whether the advice is for the dashboard, and may tell the user to press a key
@@ -47,8 +48,8 @@ public record Findings(
     }
 
     /**
-     * Returns the short lines that {@code raftctl health} prints. What a rule has found is followed
-     * by the first thing to do about it.
+     * Returns the short lines that {@code raftctl health} prints. If a problem was found by one of
+     * raftctl's own rules, a further line gives the first thing to do about it.
      */
     public List<String> summary() {
         List<String> lines = new ArrayList<>();
@@ -81,9 +82,9 @@ public record Findings(
         List<Finding> all = new ArrayList<>(ofRules);
         ofReasons(false, ClusterView.DEFAULT_MAX_LAG).forEach(all::add);
         all.addAll(LinkFindings.of(view, view.brokenLinks()));
-        // A member may seem unreachable because it has moved, has lost its disk, or an old copy
-        // runs in
-        // its place. Add such findings only for the nodes that a reason is about.
+        // A member may seem unreachable because it has moved, because it has lost its disk, or
+        // because a removed node runs in its place. Add those findings, but only for the nodes of
+        // which the client library has reported a problem.
         Stream.concat(AddressFindings.of(view).stream(), NonMemberFindings.of(view).stream())
                 .filter(finding ->
                         FindingCode.UNREACHABLE.definition.causes.contains(finding.code()))
@@ -95,8 +96,9 @@ public record Findings(
     }
 
     /**
-     * Returns the findings of the reasons and the rules, with the longer wording of {@code doctor}.
-     * That command looks for broken links, moved members and non-members itself.
+     * Returns the findings of the reasons and the rules, with the longer wording of {@code raftctl
+     * doctor}. Unlike {@link #all}, it leaves out broken links, moved members and non-members,
+     * because that command looks for them itself.
      *
      * @param maxLag the number of entries by which a voter was allowed to lag
      */
@@ -104,7 +106,10 @@ public record Findings(
         return Stream.concat(ofReasons(true, maxLag), ofRules.stream()).toList();
     }
 
-    /** Leaves out broken links, because {@link LinkFindings} can sum up several of them. */
+    /**
+     * Returns a finding for each reason. It leaves out broken links, because {@link LinkFindings}
+     * reports those, and can sum up several of them in one finding.
+     */
     private Stream<Finding> ofReasons(boolean inDetail, long maxLag) {
         return view.reasons().stream()
                 .filter(reason -> reason.code() != Reason.Code.NO_CONNECTION)

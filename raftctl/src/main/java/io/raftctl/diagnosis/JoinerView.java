@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * is either a new machine, or a member that has lost its disk and was started again under its old
  * id.
  *
- * @param diskId the random id of its data directory, which tells it from a member with the same id
+ * @param diskId the random id of its data directory, which distinguishes it from a member with the
+ *     same node id
  * @param stateLimit the largest replicated state that it can hold, in bytes, or 0 if that is
  *     unknown
  */
@@ -79,9 +80,9 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns whether this disk id belongs to a joiner that has answered, and has the id of a
-     * member that has not. Tables then show only the member's row, so that the id does not appear
-     * twice.
+     * Returns whether this disk id belongs to a joiner that has answered raftctl, and whose node id
+     * is that of a member that has not answered. Tables then show only the member's row, so that
+     * the id does not appear twice.
      */
     public static boolean standsIn(@Nullable String diskId, ClusterView view) {
         return view.nodes().stream()
@@ -117,7 +118,8 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns a sentence if this joiner has too little memory for the cluster's data, or else null.
+     * Returns a message for the operator if this joiner has too little memory for the cluster's
+     * data, or else null.
      */
     public @Nullable String sizeProblem(ClusterView view) {
         StateSize size = StateSize.of(view);

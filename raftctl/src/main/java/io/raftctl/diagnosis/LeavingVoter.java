@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * some member still uses an older configuration in which it votes. An election may then need this
  * node, for example if it is the only one that has the newest configuration in its log.
  *
- * @param hasMoved whether that older configuration has it at an address that it has left
+ * @param hasMoved whether the node now runs at another address than that older configuration has
+ *     for it
  * @param isApart whether a connection between it and a member is broken
  */
 public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {

@@ -23,7 +23,8 @@ public final class LinkFindings {
 
     /**
      * Returns a finding for each pair of nodes with a broken link. If the links divide the cluster,
-     * or several pairs are affected, it adds a summary, under which those pairs are later grouped.
+     * or several pairs are affected, it adds one more finding that sums them up. The findings of
+     * the single pairs are later reported under that one.
      */
     public static List<Finding> of(ClusterView view, List<BrokenLink> links) {
         List<Finding> findings = new ArrayList<>();

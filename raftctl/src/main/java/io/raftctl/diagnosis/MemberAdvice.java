@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberAdvice(ClusterView view) {
     /**
-     * The advice for a node that has too many clients to answer. It names no details, because the
-     * error that is printed before it says which limit was reached, and by whom.
+     * The advice for a node that has so many clients that it cannot answer raftctl. It names no
+     * details, because the error that is printed before it says which limit was reached, and by
+     * whom.
      */
     public static final Step WHEN_BUSY =
             Step.of("end the clients that crowd it, or ask again from another host");
@@ -45,7 +46,7 @@ public record MemberAdvice(ClusterView view) {
 
     /**
      * Removing a dead voter is advised only if this many others work, so that the cluster can still
-     * lose one afterwards.
+     * tolerate the failure of a voter afterwards.
      */
     private static final int ENOUGH_VOTERS = 3;
 
@@ -88,8 +89,8 @@ public record MemberAdvice(ClusterView view) {
 
     /**
      * Returns the values that the advice for this node may quote: what the autopilot does for it,
-     * and its size limit if it is too small to join. Two nodes share one piece of advice only if
-     * these are equal.
+     * and its size limit if it is too small to join. The same problem on two nodes is reported
+     * once, with one piece of advice, only if these values are equal.
      */
     List<Object> adviceValues(String id) {
         List<Object> values = new ArrayList<>();
@@ -185,9 +186,9 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps towards an election. If enough voters run, they must find each other. If
-     * not, the stopped ones must be started. Recovery from lost logs is only mentioned as a last
-     * resort.
+     * Returns the steps that let a cluster without a leader elect one. If enough voters run, the
+     * advice is to correct their addresses or their network. If not, the stopped ones must be
+     * started. Recovery from lost logs is only mentioned as a last resort.
      */
     List<Step> noLeader() {
         int votes = MemberLookup.missingVotes(view);
@@ -271,8 +272,9 @@ public record MemberAdvice(ClusterView view) {
      */
     public List<Step> unreachable(NodeView node, boolean mayBeLost) {
         String id = node.name();
-        // If the autopilot has a task for this very node, it only waits for the node to come back.
-        // It cannot start a process, so the operator must not be told to wait too.
+        // If the autopilot has a task for this very node (the same disk and address), that task
+        // merely waits for the node to come back. The autopilot cannot start a process, so the
+        // operator must not be told to wait too.
         boolean isAwaited = view.autopilotTasks().stream()
                 .anyMatch(task -> Objects.equals(task.diskId(), node.diskId())
                         && task.address().equals(node.address()));
@@ -334,7 +336,8 @@ public record MemberAdvice(ClusterView view) {
 
     /**
      * Returns whether a member can forward our requests to a node that we cannot reach. No field of
-     * the status says so, but forwarding came in release 1.0.0, together with the leader priority.
+     * the status says so, but forwarding came in release 1.0.0, and so did the status field for the
+     * leader priority. So the presence of that field is used as the sign.
      */
     private boolean canRelay(String id) {
         return view.allCalled(id).stream()
@@ -369,7 +372,9 @@ public record MemberAdvice(ClusterView view) {
         }
         String text = "let " + learner.name() + " take its place:";
         List<String> replace = List.of("member", "replace", member.name(), learner.name());
-        // A replaced voter can never return, and this one may only be restarting.
+        // Advise a plain replacement only if the voter has lost its disk, or the learner was added
+        // to replace it. Otherwise advise a start first: the voter may only be restarting, and a
+        // replaced voter can never return.
         return MemberLookup.hasLostDisk(view, member) || learner.name().equals(member.name())
                 ? List.of(Step.of(text).command(replace))
                 : List.of(start(member), Step.of("or " + text).command(replace).otherwise());
@@ -395,14 +400,15 @@ public record MemberAdvice(ClusterView view) {
 
     /**
      * Returns the steps that make a joiner a member. If a member already has its id or address, the
-     * joiner replaces that member, unless it is still running with its data.
+     * joiner replaces that member, unless that member is still running with its data.
      */
     public List<Step> join(JoinerView joiner) {
         String id = joiner.id();
         NodeView twin = twinOf(joiner);
         if (twin != null) {
-            // This step is text only. A step can also name an action and a node id for programs,
-            // but here two nodes have that id, and a program might wipe the wrong one.
+            // This step is only text. A step can also carry an action and a node id, on which a
+            // program can act. But here two nodes have that id, and a program might wipe the wrong
+            // one.
             return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
                     + twin.actualAddress()));
         }

@@ -97,9 +97,10 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns the member's new address, or null if the member has not moved. A reachable member is
-     * at its {@link NodeView#actualAddress}. For an unreachable member, this method uses the
-     * address that the member has announced to its peers.
+     * Returns the member's new address, or null if the member has not moved. For a reachable
+     * member, the configured address is compared with the one at which the member really runs
+     * ({@link NodeView#actualAddress}). For an unreachable member, this method uses the address
+     * that the member has announced to its peers.
      */
     public static @Nullable String newAddress(ClusterView view, NodeView member) {
         if (member.status() != null) {
@@ -214,7 +215,8 @@ public final class MemberLookup {
 
     /**
      * Returns whether the leader runs an old release that refuses two members at one address, even
-     * while one replaces the other. Such a leader is recognized by reporting no time limit for lag.
+     * while one replaces the other. Such a leader is recognized by the absence of a field that only
+     * newer releases put into their status: the time by which a follower may lag.
      */
     public static boolean needsUniqueAddresses(ClusterView view) {
         return view.leaderNode() != null

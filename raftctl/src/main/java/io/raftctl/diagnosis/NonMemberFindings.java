@@ -166,8 +166,9 @@ public final class NonMemberFindings {
     }
 
     /**
-     * Reports an empty node that waits to found or join a cluster. The node's own explanation (its
-     * "hint") is added, unless it only suggests the same command.
+     * Reports an empty node that waits to found or join a cluster. The node's own explanation of
+     * why it waits (its "hint") is added, unless the hint suggests the same command as the finding
+     * does.
      */
     private static Finding waiting(Answer nonMember) {
         String name = nonMember.name();

@@ -108,7 +108,8 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
 
     /**
      * Returns whether leases that have no keys attached take over a quarter of the replicated
-     * state. It assumes that each key has its own lease, so it never overestimates.
+     * state. It counts only the leases in excess of the number of keys, as if each key had its own
+     * lease, so it never overestimates.
      */
     private static boolean hasLeakedLeases(NodeView node) {
         Status status = node.status();

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns a reason into a finding. A reason is a problem that the client library has found in a poll
  * of the cluster, and has only a code, a node and one sentence. The finding adds the advice, the
- * measurements that {@code doctor} prints as evidence, and any longer wording.
+ * measurements that {@code raftctl doctor} prints as evidence, and any longer wording.
  *
- * <p>Each kind has one method here, which its row in {@link FindingCode} names. The method also
- * passes the values that the texts show to {@link Finding#groupedBy}, so that nodes with the same
- * problem are reported together.
+ * <p>Each kind of finding has one method here, and that kind's row in {@link FindingCode} names the
+ * method. The method also passes the values that the texts show to {@link Finding#groupedBy}, so
+ * that nodes with the same problem are reported together.
  */
 final class ReasonFinding {
     /**
@@ -78,8 +78,9 @@ final class ReasonFinding {
     }
 
     /**
-     * Returns a finding with the reason's sentence and these steps. The command that it suggests to
-     * scripts is the first one among the steps, or else a wait for the node to catch up.
+     * Returns a finding with the reason's sentence and these steps. A finding also names a single
+     * command for scripts ({@link Finding#next}). That is the first command among the steps. If
+     * they have none, it is the command that waits for the node to catch up.
      */
     private Finding advising(List<Step> steps) {
         List<String> first = Steps.firstCommand(steps);
@@ -98,15 +99,19 @@ final class ReasonFinding {
         return advising(List.of(steps));
     }
 
-    /** Returns the advice that comes with the node's own alarm, if the reason is such an alarm. */
+    /**
+     * Returns the advice that comes with the node's own alarm, if the reason stands for an alarm
+     * that a node has raised about itself. If not, it returns {@code otherwise}.
+     */
     private List<Step> alarmStepsOr(List<Step> otherwise) {
         NodeAlarm alarm = NodeAlarm.behind(reason, view);
         return alarm == null ? otherwise : alarm.steps();
     }
 
     /**
-     * Returns the item from which this reason comes, or null. A node can have several reasons with
-     * one code, and they are in the same order as the items that it has reported.
+     * Returns the element of {@code reported}, a list of warnings or alarms from the node's status,
+     * from which this reason was made. Returns null if there is none. A node can have several
+     * reasons with one code, and they are in the same order as the elements of that list.
      */
     private <T> @Nullable T sourceAmong(List<T> reported) {
         int position = view.reasons().stream()
@@ -137,9 +142,9 @@ final class ReasonFinding {
     }
 
     /**
-     * Reports that a quorum is up but has no leader. In detail, it also says if no election can
-     * succeed. That is so if too many voters are "rebuilding": they have lost log entries, and must
-     * not vote until a leader has resent those.
+     * Reports that a quorum is up but has no leader. With the longer wording of {@code doctor}, it
+     * also says if no election can succeed. That is so if too many voters are "rebuilding": they
+     * have lost log entries, and must not vote until a leader has resent those.
      */
     Finding noLeader() {
         List<Step> steps = new RescueAdvice(view).before(members.noLeader());
@@ -407,7 +412,10 @@ final class ReasonFinding {
         };
     }
 
-    /** The code ALARM stands for a full disk, and for any alarm that only a newer node knows. */
+    /**
+     * Completes a finding with the code ALARM. That code stands for a full disk, and also for any
+     * alarm of a newer release that this raftctl does not know.
+     */
     private Finding fullDiskOrUnknown(Finding finding) {
         String alarm = sourceAmong(status.getAlarmsList().stream()
                 .filter(each ->

@@ -33,7 +33,8 @@ record RescueAdvice(ClusterView view) {
 
     /**
      * Returns whether too few voters still have their files for a quorum. Voters that are down
-     * count as having them, and so do those whose directory was only moved or made inaccessible.
+     * count as still having their files, and so do those whose directory was only moved or made
+     * inaccessible.
      */
     private boolean isQuorumLost() {
         return view.voters()
@@ -78,9 +79,9 @@ record RescueAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the advice for one such node, choosing the mildest remedy that works: get the
-     * directory back, drop the lost history, replace the node, or restore the whole cluster from a
-     * backup.
+     * Returns the advice for one node that has its data only in memory, choosing the mildest remedy
+     * that works: get the directory back, drop the history of changes to keys if only a lost part
+     * of that blocks the repair, replace the node, or restore the whole cluster from a backup.
      */
     List<Step> of(NodeView node) {
         Optional<Step> cure = cure(node);

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView>> sides) {
     /**
-     * The advice that ends faults which were injected for a test. It is only a remark, not a step
-     * to carry out, because its command works only in a playground, the local cluster that raftctl
-     * can start.
+     * The advice that ends faults which were injected for a test. It is marked as a remark, and not
+     * as a step that the operator must carry out, because its command works only in a playground,
+     * the local cluster that raftctl can start.
      */
     public static final Step HEAL =
             Step.note("a restart ends them, or in a playground:").command("playground", "heal");
