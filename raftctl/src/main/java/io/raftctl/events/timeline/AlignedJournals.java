@@ -14,13 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that the nodes recorded in their journals from one election to the next, with all
- * times converted to the clock of the next election's winner.
+ * The events, such as votes and restarts, that the nodes recorded in their <i>journals</i> (their
+ * local lists of events) from one election to the next, with all times converted to the clock of
+ * the next election's winner.
  *
  * <p>A node that voted for the winner did so just before the election, so the time of its vote
- * shows how far its clock is off. Any other node's times are taken as they are, and its journal is
- * left out if there is a sign that its clock is wrong. Of each journal, only one <i>span</i> is
- * used: the part that leads up to the election without a jump of the clock or dropped events.
+ * shows how far its clock is from the winner's. Any other node's times are taken as they are, and
+ * its journal is left out if there is a sign that its clock is wrong. Of each journal, only one
+ * <i>span</i> is used: the part that leads up to the election, and in which the node's clock did
+ * not jump and no event was dropped.
  */
 final class AlignedJournals {
     /** Clocks that differ by no more than this count as equal. */
@@ -50,8 +52,8 @@ final class AlignedJournals {
             align(next);
         }
         for (TermEvents term : terms.values()) {
-            // Leave out election_learned. A node may record it long after the election, so its time
-            // says nothing about this term.
+            // Leave out the events in which a node learns from the log how an election went. A node
+            // may record one long after the election, so its time says nothing about this term.
             for (NodeEvent e :
                     term.all(each -> has(each) && !each.is(EventType.ELECTION_LEARNED))) {
                 events.add(e.at(timeMs(e)));
@@ -83,9 +85,10 @@ final class AlignedJournals {
      * its journal must be left out.
      *
      * <p>If the node learned of the new leader within {@link #SKEW_MS} of the election, its clock
-     * is right. If it seems to have learned of it earlier than that, its clock is behind.
-     * Otherwise, its clock is doubted if it has jumped, if the node seems to have found an older
-     * leader after the election, or if a voter's clock is known to be off ({@code skewed}).
+     * is right. If it seems to have learned of it earlier than that, its clock is behind. In all
+     * other cases, its clock is doubted if the clock has jumped, if the node seems to have begun
+     * following the leader of an earlier term after the election, or if the clock of one of the
+     * winner's voters is known to be off ({@code skewed}).
      */
     private static boolean isDoubtful(JournalSpan span, WonElection next, boolean skewed) {
         Map.Entry<Long, Long> earlier = span.followed().lowerEntry(next.term());
@@ -110,8 +113,8 @@ final class AlignedJournals {
     }
 
     /**
-     * Returns whether the event is in the span that is used of its node's journal, so that its time
-     * can be trusted.
+     * Returns whether the event lies in the part of its node's journal that this object uses. Only
+     * then can the event's time be trusted.
      */
     boolean has(NodeEvent e) {
         JournalSpan span = spans.get(e.node());

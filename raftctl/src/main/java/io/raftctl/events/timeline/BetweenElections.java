@@ -31,8 +31,8 @@ final class BetweenElections {
     private final Obstacles obstacles;
 
     /**
-     * The faults from which the next leader's voters recovered before they elected it, such as a
-     * voter being down.
+     * The faults that had to end before the next leader could win, such as one of the nodes that
+     * voted for it being down.
      */
     private final List<OutageFactor> overcome;
 
@@ -93,9 +93,11 @@ final class BetweenElections {
     }
 
     /**
-     * Returns whether so many voters had heard no leader for at least {@link Outage#SHORTEST_MS}
-     * before the election that the others were no majority, as after a restart of the whole
-     * cluster. The winner must be among those voters, unless its journal is missing.
+     * Returns whether the cluster had been without a leader for a long time before the election, as
+     * after a restart of the whole cluster. That is so if some voters had heard from no leader for
+     * at least {@link Outage#SHORTEST_MS} before the election, and the remaining voters were no
+     * majority. The winner must be among the voters that had heard from no leader, unless its
+     * journal is missing.
      */
     private boolean endsALongSilence(WonElection election, JournalCoverage coverage) {
         Set<String> leaderless = new HashSet<>();
@@ -152,9 +154,9 @@ final class BetweenElections {
             return null;
         }
         long ms = Math.max(0, next.timeMs() - fromMs);
-        // Report the length only if no unknown leader can have committed in between: the time is
-        // too short for that, no term lies in between, or the winner's journal covers the time and
-        // so would mention such a leader.
+        // Report the length only if no unknown leader can have committed in between. That is
+        // certain if the time is too short to count as an outage, if no term lies in between, or if
+        // the winner's journal covers the time and so would mention such a leader.
         boolean uninterrupted = ms < Outage.SHORTEST_MS
                 || next.term() == former.term() + 1
                 || journals.covers(next.leader(), loss.timeMs());

@@ -14,18 +14,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An election in progress, as one candidate experiences it. The dashboard and {@code raftctl
- * elections watch} both describe it with the sentences of this class.
+ * elections watch} both describe it with the sentences of this class. The facts come from the
+ * candidate's <i>journal</i>, its local list of events such as votes.
  *
  * @param term the term that the candidate wants to lead
- * @param preVote whether it still asks for pre-votes, which leave all terms unchanged
+ * @param preVote whether the candidate still asks for pre-votes, which leave all terms unchanged
  * @param attempt the latest attempt that the candidate's journal has recorded, or 0 if none
  * @param answers one for each voter, the candidate's own first
  */
 public record Campaign(
         String candidate, long term, boolean preVote, long attempt, List<Ballot> answers) {
     /**
-     * A node records each of its attempts to be elected up to this one. After that it records only
-     * the 8th, the 16th and so on, so its journal no longer shows the exact number.
+     * A node records each of its attempts to be elected in its journal, up to this number of
+     * attempts. After that it records only the 8th, the 16th and so on, so its journal no longer
+     * shows the exact number.
      */
     static final int LAST_COUNTED_ATTEMPT = 4;
 

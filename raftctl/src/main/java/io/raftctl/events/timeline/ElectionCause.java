@@ -23,8 +23,9 @@ final class ElectionCause {
     private final String former;
 
     /**
-     * What the winner or one of its voters last heard from a leader before the election. A contact
-     * that names the leader is preferred. It is null if the journals record no contact.
+     * From which leader the winner or one of its voters last heard before the election, and how
+     * long ago. If several nodes have recorded such a contact, one that names the leader is
+     * preferred. It is null if the journals record no contact.
      */
     private final @Nullable Contact contact;
 
@@ -91,7 +92,8 @@ final class ElectionCause {
 
     /**
      * Returns whether the former leader stepped down for a chosen successor before this election.
-     * The caller has ruled out that this election was that transfer, so the handover has failed.
+     * Call this only if this election was not a transfer of leadership. A result of true then means
+     * that the handover has failed.
      */
     private boolean followsAFailedHandover() {
         NodeEvent resigned = recorded(EventType.STEPPED_DOWN);

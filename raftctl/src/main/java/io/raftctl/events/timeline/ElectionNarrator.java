@@ -87,8 +87,8 @@ public final class ElectionNarrator {
 
     /**
      * Returns the passage for a candidate's request for pre-votes, or null if it would say nothing
-     * new. The first attempt gets only a headline and no answers, because it is clear who has not
-     * answered only when the second attempt begins.
+     * new. The first attempt gets only a headline and no answers, because a voter counts as not
+     * answering only once the second attempt begins.
      */
     private @Nullable Passage attempt(NodeEvent request, Predicate<String> running) {
         Campaign campaign =

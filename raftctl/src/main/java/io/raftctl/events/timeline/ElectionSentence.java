@@ -37,8 +37,9 @@ final class ElectionSentence {
     }
 
     /**
-     * Returns the clause that names who voted for the winner. Only the winner's own report of the
-     * election lists all votes, so without that report the clause says "at least".
+     * Returns the clause that names who voted for the winner. Only the event in which the winner
+     * reports its election lists all votes. If no journal has that event, the clause says "at
+     * least".
      */
     private String votes(List<String> votes) {
         if (votes.isEmpty()) {

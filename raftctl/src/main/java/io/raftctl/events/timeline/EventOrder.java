@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the journal events of several nodes into one timeline.
+ * Merges the events from several nodes' journals (their local lists of events, such as votes) into
+ * one timeline.
  *
  * <p>Events are ordered by term first, because the term is the only clock that the nodes share.
  * Within a term, a cause precedes its effects regardless of timestamps. Independent events are

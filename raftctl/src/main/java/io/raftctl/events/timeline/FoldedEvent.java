@@ -12,7 +12,8 @@ import java.util.Objects;
 
 /**
  * An event together with its repetitions on the same node in the same term, such as all the slow
- * writes with one cause. Shown as one line, repetitions cannot push other events off the screen.
+ * writes with one cause. The group is shown as one line, so that repetitions cannot push other
+ * events off the screen.
  *
  * @param events oldest first, and never empty
  */

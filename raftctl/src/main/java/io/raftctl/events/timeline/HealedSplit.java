@@ -75,9 +75,9 @@ public record HealedSplit(
     }
 
     /**
-     * Returns the end of a split that deposed the leader before the election {@code next}. Returns
-     * null unless that leader was cut off while it kept running, and has since learned who leads
-     * now.
+     * Returns the end of the split that cost the former leader in {@code between} its leadership,
+     * and led to the election {@code next}. Returns null unless the former leader was cut off while
+     * it kept running, and has since learned who leads now.
      */
     static @Nullable HealedSplit of(
             BetweenElections between,
@@ -129,8 +129,8 @@ public record HealedSplit(
     }
 
     /**
-     * Returns whether an event is part of this end of a split. A list that shows the split need not
-     * show that event separately.
+     * Returns whether an event is one of those that this record sums up. A list that shows this
+     * record need not show that event separately.
      */
     public boolean includes(NodeEvent e) {
         return e.term() == rejoined.term()

@@ -32,8 +32,9 @@ final class JournalCoverage {
 
     /**
      * One map for each node, with the spans of its journal. A span is a part without a jump of the
-     * clock or dropped events. Its key is the last term in which it shows a leader. The newest span
-     * is also stored under Long.MAX_VALUE, so that a lookup of any term finds a span.
+     * clock or dropped events. A span's key in the map is the last term for which the span names a
+     * leader. The newest span is also stored under Long.MAX_VALUE, so that a lookup of any term
+     * finds a span.
      */
     private final List<NavigableMap<Long, JournalSpan>> spans = new ArrayList<>();
 
@@ -96,8 +97,8 @@ final class JournalCoverage {
 
     /**
      * Returns one span (a part without a jump of the clock or dropped events) of each node's
-     * journal: the first in which the node knew a leader of this term or a later one, or else the
-     * newest.
+     * journal: the first span in which the node knew the leader of {@code term} or of a later term.
+     * If there is no such span, it returns the newest.
      */
     List<JournalSpan> spans(long term) {
         return spans.stream()

@@ -15,8 +15,9 @@ import java.util.TreeMap;
  */
 final class JournalSpan {
     /**
-     * How long a node may take to notice a jump of its clock. The events up to this long before a
-     * {@code clock_jumped} event already have times from the new clock, and so belong to the new
+     * How long a node may take to notice a jump of its clock. The node may record other events
+     * before it records {@code clock_jumped}. So the preceding events whose times are within this
+     * distance of that event's time are taken to be on the new clock already, and belong to the new
      * span. A timestamp that goes back by more than this also counts as a jump.
      */
     private static final long JUMP_NOTICE_MS = 1000;

@@ -73,7 +73,10 @@ public record LeaderChange(
         LEADER_STOPPED,
         /** The leader restarted, or the winner restarted and found no leader. */
         RESTART,
-        /** The leader saw a higher term on another node. */
+        /**
+         * The leader saw a higher term on another node, or it stepped down for a successor that
+         * then did not win.
+         */
         NEWER_TERM,
         /** The available journals do not show the reason. */
         UNKNOWN

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * date.
  *
  * <p>Each node measures on its monotonic clock how long it had no leader, and records that when it
- * finds the next one. The date is the time of the next election minus the shortest such
- * measurement. Without a measurement, the date is when the leader recorded its own end, or when a
- * voter found that the leader's process had exited. Otherwise it is unknown.
+ * finds the next one. The date is the time of the next election minus the shortest of these
+ * <i>measurements</i>. Without a measurement, the date is when the leader recorded its own
+ * <i>end</i> (that it stepped down or was stopping), or when a voter found that the leader's
+ * process had exited. Otherwise it is unknown.
  *
  * <p>A node is <i>paused</i> while its process does not run, as in a long garbage collection. When
  * it <i>wakes</i>, it reads the messages that waited in its sockets, which makes the leader seem to
@@ -183,10 +184,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns how long the cluster had no leader before an election, or null if unknown. For a
-     * quick election, it prefers the time from the winner's report. That report is in the Raft log,
-     * so the result is the same whichever journals are available. Otherwise it uses the nodes'
-     * measurements.
+     * Returns how long the cluster had no leader before an election, or null if unknown. If that
+     * time was short, it prefers the figure that the winner gave in its report of the election.
+     * That report is in the Raft log, so the result is the same whichever journals are available.
+     * Otherwise it uses the nodes' measurements.
      */
     private @Nullable Long leaderlessMs(WonElection election) {
         Long measuredMs = measuredMs(election);
@@ -222,10 +223,11 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether the date is only the earliest time at which the leader can have been lost.
-     * That is so if every node that measured the time without a leader was paused at the date,
-     * while a majority of the voters was not. The leader may have gone on with that majority, and
-     * only its own journal, which shows no end, could tell for how long.
+     * Returns whether the date is only a lower bound, so that the leader may really have been lost
+     * later. That is so if every node that measured the time without a leader was paused at the
+     * date, while a majority of the voters was not. The leader may have gone on leading that
+     * majority. Only the leader's own journal could tell for how long, so this applies only if that
+     * journal shows no end.
      */
     boolean isOnlyABound() {
         Long ms = dateMs;
@@ -290,9 +292,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns the later of {@code leaderMs} and the last time at which one of the next leader's
-     * voters heard from this leader. The leader was still alive then, so an earlier time can only
-     * come from a clock that is behind.
+     * Corrects {@code leaderMs}, a time at which the leader seems to have ended. Returns the later
+     * of that time and the last time at which one of the next leader's voters heard from this
+     * leader. The leader was still alive then, so an earlier time can only come from a clock that
+     * is behind.
      */
     private long afterLastContact(long leaderMs) {
         return next == null

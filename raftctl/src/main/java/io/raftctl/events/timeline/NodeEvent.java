@@ -10,10 +10,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event from a node's journal, such as a vote, a restart or a snapshot.
+ * An event, such as a vote, a restart or a snapshot, from a node's <i>journal</i>: the local list
+ * of events that each node keeps for operators.
  *
- * <p>The accessor of a field that the event lacks returns null, false or an empty list. Only code
- * that prints a field looks it up by its name.
+ * <p>The accessor of a field that the event lacks returns null, false or an empty list. Use those
+ * accessors for any decision. Only code that merely prints a field should look it up by its name.
  *
  * @param timeMs the time in ms since the epoch, from the node's own clock
  * @param seq the sequence number within the node's journal
@@ -256,7 +257,7 @@ public record NodeEvent(
 
     /**
      * Returns the problems of voters that a leader lists in a {@code quorum_changed} event: which
-     * are silent, have a stalled or full disk, or lag behind.
+     * voters are silent, have a stalled or full disk, or lag behind.
      */
     List<OutageFactor> voterFaults() {
         List<OutageFactor> all = new ArrayList<>();

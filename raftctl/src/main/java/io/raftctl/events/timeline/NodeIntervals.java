@@ -48,9 +48,11 @@ final class NodeIntervals {
             } else if (e.is(EventType.STOPPING)) {
                 absence = Kind.STOPPED;
             } else if (absence != Kind.STOPPED) {
-                // If the next event is a start, the node counts as down since this event. But after
-                // several failed campaigns, a node records only a few of its further attempts, so
-                // it may have run much longer. It then counts only as silent.
+                // Decide how to count the time from this event on, in case the next event is a
+                // start. Normally the node counts as down since this event. But after several
+                // failed campaigns, a node records only a few of its further attempts, so it may
+                // have run much longer. It then counts only as silent, which means that the cause
+                // is unknown.
                 absence = e.times() >= Campaign.LAST_COUNTED_ATTEMPT ? Kind.SILENT : Kind.DOWN;
             }
             read(e);

@@ -114,8 +114,9 @@ final class Obstacles {
      * {@link #over} if it ended by the election, and either lasted that long or ended only just
      * before.
      *
-     * <p>A long gap in the journal before a start counts as time in which the voter was down,
-     * because a running voter without a leader would soon have recorded something.
+     * <p>A crash leaves no event, so a voter counts as down from its last event until its next
+     * start. That is a safe guess, because a running voter without a leader would soon have
+     * recorded something.
      */
     private void readFaults(String voter) {
         for (Fault fault : journals.faults(voter, fromMs, toMs)) {
@@ -138,7 +139,8 @@ final class Obstacles {
      * Finds the voters that did not answer a candidate's requests for pre-votes, and has
      * {@link #unanswered} explain each. A journal leaves out most repeated answers, but between two
      * recorded attempts it has one from every voter that kept answering. So a voter without one did
-     * not answer. Also adds the voters that refused because of a stalled disk or a lost log.
+     * not answer. This method also adds a fault for each voter that refused because of a stalled
+     * disk or a lost log.
      */
     private void readCampaigns(JournalCoverage coverage) {
         NodeEvent attempt = null;
@@ -218,9 +220,10 @@ final class Obstacles {
     }
 
     /**
-     * Returns whether a node had a fault that stops its answers within {@link #BRIEF_MS} after a
-     * time. Its link must then not be blamed for a silence at that time: the node had no chance to
-     * show that the link works, and a stalled disk may have begun earlier than its journal says.
+     * Returns whether, within {@link #BRIEF_MS} after {@code timeMs}, a node had a fault that kept
+     * it from answering. Its link must then not be blamed for a silence at {@code timeMs}: the node
+     * had no chance to show that the link works, and a stalled disk may have begun earlier than its
+     * journal says.
      */
     private boolean failsSoon(String node, long timeMs) {
         return journals.faults(node, timeMs, timeMs + BRIEF_MS).stream()
@@ -324,9 +327,10 @@ final class Obstacles {
     }
 
     /**
-     * Returns the faults whose end allowed the next election. They are faults of nodes that voted
-     * for the winner: a recorded fault that ended in time, a silence that ended with the vote, or a
-     * broken link between the winner and one of its voters, which must have worked again.
+     * Returns the faults whose end allowed the next election. Only the faults of nodes that voted
+     * for the winner count. They are of three kinds: a fault that the node's journal shows to have
+     * ended by the election, an unexplained silence that ended with the node's vote, and a broken
+     * link between the winner and one of its voters, which must have worked again for that vote.
      */
     List<OutageFactor> overcome(WonElection next) {
         List<OutageFactor> ended = new ArrayList<>(over);

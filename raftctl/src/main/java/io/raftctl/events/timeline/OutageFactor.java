@@ -9,7 +9,7 @@ import java.util.List;
  * down or an election.
  *
  * @param peers for {@link Kind#CUT_OFF} and {@link Kind#UNANSWERED}, the nodes that {@code node}
- *     could not reach. Otherwise it is empty.
+ *     could not reach or got no answer from. Otherwise it is empty.
  */
 public record OutageFactor(String node, Kind kind, List<String> peers) {
     /**

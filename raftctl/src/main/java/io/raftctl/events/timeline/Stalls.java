@@ -31,8 +31,8 @@ final class Stalls {
 
     /**
      * Finds the stalls of the winner of an election. {@code replaced} tests whether another node
-     * had already been elected at the time of an event. A pause that ended that late is no stall,
-     * because it cost the leader its leadership.
+     * had already been elected at the time of an event. A pause that ended after another node was
+     * elected is no stall, because the leader did not remain the leader.
      */
     Stalls(WonElection election, Predicate<NodeEvent> replaced) {
         read(election.events(), election.leader(), replaced);
@@ -156,8 +156,8 @@ final class Stalls {
 
     /**
      * Returns how many ms lie between the start of the {@link #open} stall and {@code endMs}, which
-     * is a time on the clock of {@code journals}. Returns null if the leader's clock cannot be
-     * compared with that one.
+     * is a time on the common clock to which {@code journals} converts the times of all nodes.
+     * Returns null if the leader's clock cannot be compared with that one.
      */
     @Nullable
     Long openUntil(long endMs, AlignedJournals journals) {

@@ -48,8 +48,9 @@ final class TermEvents {
     }
 
     /**
-     * Returns the event in which the winner reports its election, or null if that event is missing.
-     * The report is replicated in the Raft log, so it can come from any node's journal.
+     * Returns the event in which the winner reports its election, or null if no journal has that
+     * report. The winner also writes the report to the Raft log, so the other nodes record it as an
+     * event too, and any node's journal can supply it.
      */
     @Nullable
     NodeEvent result() {

@@ -69,8 +69,10 @@ record WonElection(
 
     /**
      * Returns whether there must have been another leader between the election {@code earlier} and
-     * this one, which no journal shows. That is so if terms lie in between, and this election was a
-     * transfer or quickly replaced a leader other than the winner of {@code earlier}.
+     * this one, which no journal shows. That is so if terms lie between the two elections, and
+     * there was evidently a leader shortly before this one: either this election was a transfer, or
+     * the winner and its voters had last heard from a leader other than the winner of
+     * {@code earlier}.
      */
     boolean skipsLeaderSince(WonElection earlier) {
         return term() > earlier.term() + 1
@@ -124,8 +126,9 @@ record WonElection(
      * the time from the last moment at which the winner or one of its voters heard from a leader
      * until the victory. After a transfer, it is just the length of the campaign.
      *
-     * <p>A silence of {@link Outage#SHORTEST_MS} or more is not used. It may be too long, because
-     * another voter may have heard from the leader later, and then forgotten that in a restart.
+     * <p>A silence of {@link Outage#SHORTEST_MS} or more is not used, because it may overstate the
+     * time without a leader: another voter may have heard from the leader later, and then forgotten
+     * that in a restart.
      */
     @Nullable
     Long waitedMs() {
