@@ -4,9 +4,10 @@ package io.raftd;
  * Decides how long a node that was told to stop waits for its work on the disk to end. Normally the
  * process must exit within five seconds of the signal.
  *
- * <p>A node that is rewriting lost files may wait longer, because its memory may have the only copy
- * of the data. It keeps waiting while that repair makes progress, but exits within 50 seconds of
- * the last progress, and within ten minutes of the signal.
+ * <p>A node whose files were deleted or damaged while it ran rewrites them from its memory. It may
+ * wait longer for that <i>repair</i>, because its memory may have the only copy of the data. It
+ * keeps waiting while the repair makes progress, but exits within 50 seconds of the last progress,
+ * and within ten minutes of the signal.
  */
 final class StopLimit {
     /**
