@@ -9,19 +9,20 @@ package io.raftd.capacity;
  * snapshot or a read in progress.
  *
  * <p>Only a restore from a backup makes the store outgrow its share, because it holds the old and
- * the new keys at once. The shares of connections, requests, answers and sorts then shrink by as
- * much.
+ * the new keys at once. The shares for connections, requests, unsent answers and the sorting of
+ * results then shrink by the amount that the store needs in addition.
  *
  * @param heap the size of the heap in bytes. The JVM allows the same amount of direct memory in
  *     addition.
- * @param stored the size of the state, plus the final size of the keys of a restore in progress
+ * @param stored the size of the state in bytes. During a restore, it also includes the size that
+ *     the restored keys will have once all of them have arrived.
  */
 public record MemoryPlan(long heap, long stored) {
     private static final long MIB = 1 << 20;
 
     /**
-     * The bytes that {@link #state} subtracts from the heap before it takes its fraction. They
-     * cover the fixed needs of the program, which matter in a small heap.
+     * The bytes that {@link #state} subtracts from the heap before it gives three eighths of the
+     * rest to the state. They cover the fixed needs of the program, which matter in a small heap.
      */
     private static final long SET_ASIDE = 24 * MIB;
 
@@ -52,7 +53,8 @@ public record MemoryPlan(long heap, long stored) {
 
     /**
      * Returns the share that covers overhead: the program's own objects, the unused space in the
-     * store's pages of keys, and the free space that the garbage collector needs.
+     * pages (nodes) of the store's tree of keys, and the free space that the garbage collector
+     * needs.
      */
     public long runtime() {
         return 10 * MIB + heap / 16;
@@ -121,16 +123,17 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the share for unanswered requests and open streams. It is at most 256 MiB even in a
-     * large heap, because accepting more requests would only make them wait longer.
+     * Returns the share for unanswered requests and open streams (calls that go on sending
+     * answers). It is at most 256 MiB even in a large heap, because accepting more requests would
+     * only make them wait longer.
      */
     public long requests() {
         return granted(wantedRequests());
     }
 
     /**
-     * Returns the share for answers that have not been sent yet. raftd's own protocol and etcd's
-     * API each get this much.
+     * Returns the share for answers that have not been sent yet. A node serves two client
+     * protocols, its own and etcd's API, and each of them gets this much.
      */
     public long answers() {
         return granted(wantedAnswers());

@@ -8,9 +8,9 @@
  * divides the time of the event loop.
  *
  * <p>For example, with a heap of 1024 MiB, the state may take 375 MiB, unanswered requests 146 MiB,
- * and watches 64 MiB. A client that opens too many watches is refused when it has most of those 64
- * MiB. The other clients can still open watches, and the memory for requests and for the state is
- * not affected.
+ * and watches 64 MiB. A client that opens too many watches is refused further ones once it holds
+ * most of those 64 MiB. The other clients can still open watches, and the memory for requests and
+ * for the state is not affected.
  */
 @NullMarked
 package io.raftd.capacity;
