@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a {@link ClientMeter}, which counts requests and bytes, for each client of a node. A client
- * is identified by its authenticated name and its host. When the table is full, a new client
- * replaces the least recently seen client that has no connection. If every client in the table is
- * connected, all further clients share one meter.
+ * is identified by its authenticated name and the host from which it connects. When the table is
+ * full, a new client replaces the least recently seen client that has no connection. If every
+ * client in the table is connected, all further clients share one meter.
  */
 public final class ClientTable {
     static final int CAPACITY = 1024;
@@ -36,8 +36,8 @@ public final class ClientTable {
     }
 
     /**
-     * Returns a meter that appears in no report and no total, for requests that are counted
-     * elsewhere.
+     * Returns a meter that appears in no report and no total, for requests that another meter or
+     * another node has already counted.
      */
     public static ClientMeter unlisted() {
         return new ClientMeter(0, "", "");

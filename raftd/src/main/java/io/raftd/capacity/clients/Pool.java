@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
  * Instead, whoever holds much must leave some free. A connection may take more only while it holds
- * at most 3 times what would stay free. For all connections of one certificate or user together,
- * the factor is 7. So a single connection can get about three quarters of the pool.
+ * at most 3 times as much as would stay free in the pool. For all connections of one certificate or
+ * user together, the factor is 7. So a single connection can get about three quarters of the pool.
  *
  * <p>The last sixteenth of the pool is reserved for other nodes and for authenticated admins.
  * Connections that use very little memory may take half of that reserve, so that a client without a
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Writes pile up whenever the log is slow, so they have {@linkplain Account#forWrites accounts
  * of their own}. All pending writes together must leave as much free as they hold, up to an eighth
  * of the pool. So reads, lease renewals and an operator's calls find memory however many writes
- * wait. Because writes are counted separately, they also still find some when open streams have
- * filled the pool.
+ * wait. The separate accounts also help the writes: what a client's open streams hold does not
+ * count as held by its writes, so it can still write after its streams have reached their limit.
  *
  * <p>In the pool of connections, each connection holds one <i>place</i>. A connection that a client
  * has leaked never ends by itself. So when the places run out, the node
@@ -45,8 +45,9 @@ public final class Pool {
     private static final int CERTIFICATE_TO_FREE = 7;
 
     /**
-     * A host's connection is closed in favour of a new one from another host only if the first host
-     * has more than this many times as many connections as the second.
+     * When the places run out, a new connection may displace one from the host with the most
+     * connections. That requires that host to have more than this many times as many connections as
+     * the new connection's host.
      */
     private static final int MOST_TO_NEWCOMER = 8;
 
@@ -99,9 +100,10 @@ public final class Pool {
     }
 
     /**
-     * Returns the pool's current limit. If the planned limit falls far below what is in use, the
-     * result follows it only as the pool drains, and stays above the use meanwhile. Otherwise the
-     * streams that stay open would fill the smaller pool and lock everybody else out.
+     * Returns the pool's current limit. Normally that is the planned limit, which {@link #limits}
+     * supplies and which can change. If the planned limit falls far below what is in use, the
+     * result falls only as the pool drains, and stays above the amount in use. Otherwise long-lived
+     * streams would fill the smaller pool and lock everybody else out.
      */
     public long limit() {
         long planned = limits.getAsLong();
@@ -210,8 +212,9 @@ public final class Pool {
         }
 
         /**
-         * If the caller is logged in as a user of the cluster, counts what this account holds for
-         * that user from now on, instead of for its certificate or host.
+         * If the caller is logged in as a user of the cluster, attributes this account to that user
+         * from now on, instead of to the connection's certificate or host. That includes what the
+         * account already holds.
          */
         public void assignTo(Caller caller) {
             if (writes != null) {
@@ -266,9 +269,9 @@ public final class Pool {
         }
 
         /**
-         * Takes a place for a new connection, and returns whether that succeeded. If the pool
-         * refuses, it may close a connection of the host that has the most, and take over that
-         * place.
+         * Takes a place for a new connection, and returns whether that succeeded. If the pool has
+         * no place for it, this method may close a connection of the host with the most
+         * connections, and take over that connection's place.
          *
          * @param close closes this connection if its place is later needed for another. It must
          *     call {@link #leavePlace}.
@@ -291,12 +294,13 @@ public final class Pool {
 
         /**
          * Chooses the connection to close so that this account gets a place, or returns null if
-         * none should be closed. It looks at the host with the most connections, and picks the
-         * client there that holds the most. It takes that client's newest connection, because the
-         * older ones may date from before a leak and still be in use.
+         * none should be closed. It looks at the host with the most connections, and among the
+         * clients on that host picks the one with the most connections in all. It takes that
+         * client's newest connection, because the older ones may date from before a leak and still
+         * be in use.
          *
          * <p>It returns null unless this account's host has far fewer connections, because
-         * otherwise this host may be the one that leaks.
+         * otherwise this account's host may itself be the one that leaks.
          */
         private @Nullable Account victim() {
             Deque<Account> most = mostPlaces();
@@ -307,8 +311,9 @@ public final class Pool {
             Account victim = most.stream()
                     .reduce((older, newer) -> usedBy(older.who) > usedBy(newer.who) ? older : newer)
                     .orElseThrow();
-            // Never close a connection of a client that has fewer than this one. A client that
-            // leaks a few connections on each of many hosts would otherwise displace it.
+            // Never close a connection of a client that has fewer connections than this account's
+            // client. Otherwise a client that leaks a few connections on each of many hosts could
+            // displace a smaller client that has all of its connections on one host.
             return usedBy(victim.who) < usedBy(who) ? null : victim;
         }
 

@@ -12,10 +12,11 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 
 /**
- * Counts the fields of an encoded protobuf request, so that the node can charge the client for the
- * heap that the request will take before it parses the request. The encoded length says little
- * about that: a field of two bytes becomes an object when it is parsed, and another one when a
- * request of etcd's API is translated to raftd's own.
+ * Counts the fields of an encoded protobuf request, without parsing it. The node can then estimate
+ * the heap that the parsed request will take, and <i>charge</i> it to the client (count it against
+ * the client's limit of memory) before it is allocated. The encoded length says little about that
+ * heap: a field of two bytes becomes an object when it is parsed, and another one when a request of
+ * etcd's API is translated to raftd's own.
  */
 public final class RequestFields {
     public static final int MAX_NESTING = 100;
