@@ -4,8 +4,8 @@ package io.raftd.capacity.work;
  * Limits how much work, such as writes to the Raft log, may be in progress at once. The limit is
  * the <i>window</i>. It equals the amount of work that was finished within a short recent time, the
  * <i>horizon</i>. So newly admitted work waits for about one horizon at most, however slow the
- * disks or links are. While work takes much less time than the horizon, the window doubles with
- * each round trip.
+ * disks or links are. While work takes much less time than the horizon, the window grows quickly:
+ * it about doubles each time that a full window of work is finished.
  *
  * <p>For example, if 10 MiB per second are finished and the horizon is 400 ms, the window is about
  * 4 MiB. Costs are in bytes, and times in ns.
@@ -14,8 +14,8 @@ public final class AdmissionWindow {
     public static final long LONGEST_HORIZON = 400_000_000;
 
     /**
-     * The smallest size of the window. It applies after an idle time, and when even a single round
-     * trip takes longer than the horizon.
+     * The smallest size of the window. It applies after an idle time, and when even a single piece
+     * of work takes longer than the horizon.
      */
     private static final long LEAST = 512 << 10;
 

@@ -18,15 +18,16 @@ import org.jspecify.annotations.Nullable;
  * order, so only its first item competes. Two rules choose the next item:
  *
  * <ol>
- *   <li><b>Sizes share equally.</b> Items whose costs have the same highest bit form a
- *       <i>group</i>, in which their clients take turns. Each group gets the same share of the
- *       total cost, so the queue serves about 1000 items of 1 KiB for each item of 1 MiB. A cheap
- *       item thus passes the costly ones of any number of clients, and a costly item does not wait
- *       for endless cheap ones.
+ *   <li><b>Each size of item gets an equal share.</b> Items whose costs have the same highest bit
+ *       (and so differ by less than a factor of two) form a <i>group</i>, in which their clients
+ *       take turns. Each group gets the same share of the total cost, so the queue serves about
+ *       1000 items of 1 KiB for each item of 1 MiB. A cheap item thus passes the costly ones of any
+ *       number of clients, and a costly item does not wait for endless cheap ones.
  *   <li><b>Overtaking needs credit.</b> When the oldest item leaves, the queue earns its cost as
  *       <i>credit</i>. Any other item leaves only if the credit covers its cost, and spends that
- *       much. While an item waits, only older items earn credit. So it waits for at most twice the
- *       cost of those, plus the {@link #MAX_CREDIT} that may have been saved before.
+ *       much. While an item waits, only older items earn credit. So the items that leave before it
+ *       cost at most twice as much as those older items, plus the {@link #MAX_CREDIT} that may have
+ *       been saved before.
  * </ol>
  */
 public final class FairQueue<T> {
@@ -174,9 +175,9 @@ public final class FairQueue<T> {
 
     /**
      * Returns the group whose first item is due next, or null if the credit does not cover that
-     * item. On null, the caller takes the oldest item instead, which earns credit. No cheaper item
-     * may overtake meanwhile, because it would spend the credit before it is ever enough for the
-     * due item.
+     * item. On null, the caller takes the oldest item instead, which earns credit. The item of
+     * another group must not be chosen instead, even if it is cheap enough. Such items could keep
+     * spending the credit, so that it would never suffice for the item that is due.
      */
     private @Nullable Group dueGroup() {
         Group due = null;

@@ -8,11 +8,13 @@ import java.util.function.BooleanSupplier;
  * The queue of one client's jobs on the event loop. The {@link Scheduler} runs each lane for a
  * short <i>slice</i> at a time, in which the lane's jobs take turns. Because the scheduler shares
  * the loop among lanes and not among jobs, a client gains nothing by having many jobs.
+ *
+ * <p>Work is measured in the unit of {@link Quota}, which is the cost of encoding one byte.
  */
 public final class Lane implements Executor {
     /**
      * The work that is charged for each run of a job, on top of what the job reports. It bounds the
-     * number of runs in one turn of the event loop, even if the jobs do almost nothing.
+     * number of runs in one turn (iteration) of the event loop, even if the jobs do almost nothing.
      */
     private static final int SLICE_COST = 4 * Quota.KEY;
 
@@ -49,8 +51,8 @@ public final class Lane implements Executor {
 
     /**
      * Runs a job at once, with what is left of this lane's current slice, and queues the job only
-     * if it does not finish. A short job thus ends without holding memory or a view of the store
-     * until a later turn of the event loop.
+     * if it does not finish. A short job thus ends at once. If it were queued, it would hold its
+     * memory, and perhaps an old version of the store, until a later turn of the event loop.
      */
     public void continueWith(Job job) {
         if (job.run(quota)) {

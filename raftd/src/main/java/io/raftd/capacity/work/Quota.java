@@ -37,8 +37,9 @@ public final class Quota {
     }
 
     /**
-     * Ends the slice without naming a signal to wait for. This is for work that its caller retries
-     * anyway after each input to the node, such as applying a log entry.
+     * Ends the slice without naming a signal to wait for. This is for work that needs no signal,
+     * because the event loop tries it again anyway after each message, request or other input.
+     * Applying a log entry is such work.
      */
     public void suspend() {
         await(new Signal());

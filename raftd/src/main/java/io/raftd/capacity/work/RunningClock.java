@@ -2,8 +2,9 @@ package io.raftd.capacity.work;
 
 /**
  * A clock that leaves out the pauses of the event loop, such as a long garbage collection or a
- * stopped process. A client's slowness is measured with it, because a paused node cannot see what
- * the client does. Deadlines that a client has set use the real time.
+ * stopped process. The node uses it to decide whether a client is too slow, so that a client is not
+ * blamed for time in which the node itself did not run. Deadlines that a client has set use the
+ * real time.
  *
  * <p>All arguments are readings of the monotonic clock, in ns. Call {@link #advance} at least twice
  * a second.

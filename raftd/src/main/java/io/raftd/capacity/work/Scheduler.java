@@ -8,8 +8,9 @@ import java.util.function.BooleanSupplier;
  * client queues its jobs in its own {@link Lane}.
  *
  * <p>The lanes that have work left run in rotation, for one {@link #SLICE} each. A lane that was
- * idle does not queue behind them: such lanes get the first half of each turn. A small read or a
- * single event is therefore served at once, however many large reads are in progress.
+ * idle does not queue behind them: lanes that have just got work have priority for the first half
+ * of each turn. A small read, or a single event for a watch, is therefore served at once, however
+ * many large reads are in progress.
  */
 public final class Scheduler {
     /**

@@ -16,7 +16,8 @@
  * that are in progress, and a {@link io.raftd.capacity.work.FairQueue} decides which waiting write
  * is next.
  *
- * <p>Work is counted in bytes and keys, not in time, so this package also runs in the simulator.
+ * <p>Work is counted in bytes and keys, not in time, so this package also runs in the tests'
+ * simulator, which has no real clock.
  */
 @NullMarked
 package io.raftd.capacity.work;
