@@ -12,18 +12,23 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the values that some keys had at a past revision, by searching the history of changes. A
- * key's first change after that revision has the answer, as its old value.
+ * Finds the values that some keys had at a past revision, by searching the history of changes. Each
+ * change records the key's value before and after it. So the answer for a key is the old value in
+ * its first change after that revision.
  *
  * <p>Each change records the position (the byte offset in the history) of the same key's previous
  * change. So the changes of a key form a <i>chain</i>, which the search follows backwards from the
- * newest. A busy key has a long chain, but then its first change is usually close to the revision,
- * so the search also reads all changes forwards from there.
+ * newest. A key that is written often has a long chain, but then the wanted change usually comes
+ * soon after the revision. So for a long chain, the search also reads all changes forwards from the
+ * revision, and uses whichever direction finds the change first.
  *
  * <p>Only one thread at a time may use a search.
  */
 final class ChainSearch {
-    /** The bytes of heap that each {@link Wanted} takes, not counting its key and value. */
+    /**
+     * The bytes of heap that each {@link Wanted} takes, not counting the bytes of its key and its
+     * old value.
+     */
     static final int KEY_BYTES = 256;
 
     /**
@@ -48,8 +53,8 @@ final class ChainSearch {
     private final Map<ByteBuffer, Wanted> byKey = new HashMap<>();
 
     /**
-     * The keys whose chains are still being followed. The key with the highest position to visit
-     * comes first, so that the search moves backwards through the files only once.
+     * The keys whose chains are still being followed. The key whose next change to visit has the
+     * highest position comes first, so that the search moves backwards through the files only once.
      */
     private final PriorityQueue<Wanted> chains =
             new PriorityQueue<>((a, b) -> Long.compare(b.next, a.next));
@@ -66,15 +71,18 @@ final class ChainSearch {
         /** The position of the next change to visit in the key's chain. */
         private long next;
 
-        /** The position of the key's oldest change after the revision that has been seen so far. */
+        /**
+         * The position of the oldest change of this key that the search has seen so far, among
+         * those after the revision. Once the search is done, this change has the wanted old value.
+         */
         private long first = Cell.NOWHERE;
 
         private boolean found;
         private int steps;
 
         /**
-         * Whether {@link #cell} holds the key's value and metadata at the revision. If so, a null
-         * cell means that the key did not exist then.
+         * Whether {@link #cell} holds the key's value and metadata at the revision. If this is
+         * true, a null {@code cell} means that the key did not exist then.
          */
         boolean loaded;
 
@@ -91,8 +99,9 @@ final class ChainSearch {
     /**
      * Prepares a search for the values that keys had at {@code revision}.
      *
-     * @param base the store's revision before the last restore, from which the revisions in cells
-     *     are counted
+     * @param base the store's revision just before it was last restored from a backup, or 0. A
+     *     key's metadata ({@link Cell}) stores revisions relative to it, so {@code base} must be
+     *     added to them.
      * @param start the position of the first change after {@code revision}, or of an earlier change
      */
     ChainSearch(long revision, long base, long start, long maxValueBytes) {
@@ -123,9 +132,15 @@ final class ChainSearch {
     }
 
     /**
-     * Continues the search until it is complete or the quota of work runs out. Once the first
-     * change of every key is found, it loads the old value of {@code needed}, and those of the keys
-     * that were added after it while they fit into {@link #maxValueBytes}.
+     * Continues the search until it is complete, or until it has used up {@code quota}, the amount
+     * of work that it may do in this call. In the latter case, call it again.
+     *
+     * <p>Once the first change after the revision is found for every key, it loads the old value of
+     * {@code needed}. It also loads those of the keys that were added after {@code needed}, until
+     * the loaded values exceed {@link #maxValueBytes}.
+     *
+     * @param sequential reads changes in large blocks, and is used for reading forwards
+     * @param scattered reads the same changes in small blocks, and is used for following chains
      */
     void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, Quota quota)
             throws UnreadableChange {

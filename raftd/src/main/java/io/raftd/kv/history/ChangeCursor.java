@@ -31,10 +31,11 @@ public final class ChangeCursor {
      * Creates a cursor that starts after the first {@code skip} changes of revision {@code from},
      * and ends with revision {@code through}.
      *
-     * @param base the store's revision before the last restore, from which stored revisions are
-     *     counted
-     * @param withPrevious the keys for which {@link #change} also returns the item from before the
-     *     change, or null for none
+     * @param base the store's revision just before it was last restored from a backup, or 0. A
+     *     key's metadata stores its create and mod revision relative to it, so the cursor adds
+     *     {@code base} to those. {@code from} and {@code through} are not relative.
+     * @param withPrevious the keys for which {@link #change} also returns the key's value and
+     *     metadata from before the change, or null for none
      */
     public ChangeCursor(
             History history,
@@ -56,7 +57,13 @@ public final class ChangeCursor {
         nextChunk = Math.max(later - 1, log.chunkOf(from));
     }
 
-    /** Moves to the next change. Returns false at the end, or if it {@link #isInterrupted}. */
+    /**
+     * Moves to the next change and returns true. Returns false at the end, or if that change must
+     * first be read from disk, which {@link #isInterrupted} tells apart.
+     *
+     * @param quota the caller's budget of work for its current run on the event loop. If a read
+     *     from disk is needed, the cursor ends that run with {@link Quota#await}.
+     */
     public boolean advance(Quota quota) {
         while (next == changes.size()) {
             if (nextChunk == log.chunks().size()
@@ -81,8 +88,9 @@ public final class ChangeCursor {
 
     /**
      * Returns whether {@link #advance} stopped because the next change must first be read from
-     * disk. The quota has then been told to wait for that read. When the caller's job runs again,
-     * it continues with a new cursor.
+     * disk. The read has then been started, and the job that called {@code advance} runs again when
+     * it is done. The job must then continue with a new cursor, because the store may have been
+     * written to meanwhile.
      */
     public boolean isInterrupted() {
         return interrupted;

@@ -9,10 +9,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encodings of a {@link RecordedChange} in the history's files. Each change names its own
- * format, so formats can be mixed in one file. A change begins and ends with the same <i>frame</i>,
- * which gives its format and length, so the files can be read in either direction. Sizes are in
- * bytes:
+ * The encodings of a {@link RecordedChange} in the history's files. Each stored change says which
+ * format it has, so formats can be mixed in one file. A change begins and ends with the same
+ * <i>frame</i>, which gives its format and length, so the files can be read in either direction.
+ * Sizes are in bytes:
  *
  * <pre>
  *   change = frame(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
@@ -22,14 +22,20 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A <i>cell</i> is the key's value and metadata, or -1 if the key does not exist. The cell from
- * before the change comes first. The distance is the number of bytes back to the key's previous
- * change, or 0 if that is unknown. Because it is relative, the same bytes are valid at any
- * position, and can be copied to another node.
+ * before the change comes first. The <i>index</i> is the number of earlier changes in the same
+ * revision, and the <i>log index</i> is that of the Raft log entry that made the change. <i>Linked
+ * after</i> is the revision up to which the node may have forgotten its deleted keys. If this key
+ * was deleted by then, the change may have no link to that deletion.
+ *
+ * <p>The <i>distance</i> is the number of bytes back to the key's previous change, or 0 if that is
+ * unknown. Because it is relative, the same bytes are valid at any offset in the history, and can
+ * be copied to another node.
  */
 enum ChangeFormat {
     /**
-     * Each number has the fixed size that is shown above. This is the only format below feature
-     * level {@value History#BORROWING_LEVEL}.
+     * Each number has the fixed size that is shown above. A cluster writes only this format while
+     * its feature level (the version of the data formats that all members have agreed to use) is
+     * below {@value History#BORROWING_LEVEL}.
      */
     FIXED(0),
 
@@ -46,8 +52,8 @@ enum ChangeFormat {
     BORROWING(2);
 
     /**
-     * How many bytes before a change in the format {@link #BORROWING} the key's previous change may
-     * lie at most.
+     * The greatest distance in bytes between a change in the format {@link #BORROWING} and the
+     * earlier change that has its old value.
      */
     static final long MAX_BORROWING_DISTANCE = DiskPlan.MAX_LENDER_BYTES;
 

@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  * into {@link Chunk}s, which are written, read and dropped together.
  *
  * <p>The newest chunks, and all that are not written yet, also have their changes in the heap. A
- * change is never modified once it is added, so readers need no copy.
+ * change is never modified once it is added, so readers can share it without copying it.
  *
  * <p>To save space, a change may <i>borrow</i> its old value: the files then have that value only
- * in the key's previous change, the <i>lender</i>. So an old chunk may have to stay although nobody
- * asks for its revisions, and losing it also loses the later changes that borrow from it.
+ * in the key's previous change, the <i>lender</i>. So an old chunk may have to stay in the files
+ * although nobody asks for its revisions. And if a chunk is lost, the later changes that borrow
+ * from it are lost too.
  */
 final class ChangeLog {
     final HistorySpace space;
@@ -38,14 +39,15 @@ final class ChangeLog {
     private long recentBytes;
 
     /**
-     * The part of {@link #recentBytes} that consists of pages of earlier versions of the key tree.
-     * Chunks that are stored as {@link Deletions} keep those pages alive for their old values.
+     * The part of {@link #recentBytes} that is taken by pages (tree nodes) of the store's
+     * copy-on-write tree of keys which the store itself no longer uses. A chunk in the compact form
+     * {@link Deletions} does not copy its old values, but keeps the pages that contain them alive.
      */
     private long sharedBytes;
 
     /**
-     * The tree of all keys as it was before the large revision that is being applied, or null if
-     * none is.
+     * While a large revision is being applied in several steps, the store's tree of all keys as it
+     * was before that revision. Otherwise it is null.
      */
     private @Nullable KeyTree beforeRevision;
 
@@ -54,8 +56,9 @@ final class ChangeLog {
     private long missingThrough = -1;
 
     /**
-     * The bytes before this position have been dropped or are damaged, so no change may borrow from
-     * them. If the position is before the first chunk, the files may have only lenders in between.
+     * The position from which the files are intact. The bytes before it have been dropped or are
+     * damaged, so no change may borrow from them. After a restart, it can lie before the first
+     * chunk: the files then still have lenders there, which belong to no chunk.
      */
     private long intactFrom;
 
@@ -64,8 +67,8 @@ final class ChangeLog {
     }
 
     /**
-     * Creates a log that continues chunks which were found in the files, and which end at
-     * {@code end}.
+     * Creates a log that begins with the chunks in {@code written}, which were recovered from the
+     * files. The next change is added at position {@code end}.
      */
     ChangeLog(HistorySpace space, LenderCheck.Result written, long end) {
         this.space = space;
@@ -99,8 +102,9 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the heap that the descriptions of all chunks take, plus the amount by which the
-     * newest changes exceed the buffer that is planned for them.
+     * Returns the heap that the log takes beyond its fixed buffers: the {@link Chunk} objects
+     * without their changes, plus the amount by which the changes in the heap exceed the buffer for
+     * new changes.
      */
     long heapBytes() {
         return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
@@ -114,10 +118,13 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the index of the oldest chunk that can stay on the disk. Two limits apply, both
-     * counted back from the end of the history. The changes within the <i>allowance</i> are kept
-     * for readers. Older chunks stay too if those changes borrow from them, but only as far back as
-     * the <i>capacity</i>, which is the disk space for the changes and their lenders together.
+     * Returns the index of the oldest chunk that fits into the history's disk space. All earlier
+     * chunks must be dropped.
+     *
+     * <p>Two limits apply, both counted back from the end of the history. The <i>allowance</i> is
+     * the number of bytes of the newest changes that are kept for readers. Older chunks stay too if
+     * those changes borrow from them, but only as far back as the <i>capacity</i>, which is the
+     * disk space for the changes and their lenders together.
      */
     int firstThatFits() {
         int allowed = chunkAt(end - writer.allowance());
@@ -179,9 +186,10 @@ final class ChangeLog {
     }
 
     /**
-     * Reduces the heap of a chunk that has to wait for the disk, if all of its changes are
-     * deletions. Their old values are then not copied, but stay in {@code before}, the tree that
-     * had the keys.
+     * Reduces the heap that a chunk takes while it waits to be written, if all of its changes are
+     * deletions. Such a chunk is converted to {@link Deletions}, which keep no copy of the old
+     * values. They point to the values in {@code before}, the tree of keys from before the
+     * deletion.
      */
     private void pack(Chunk chunk, KeyTree before) {
         Deletions packed = Deletions.of(requireNonNull(chunk.changes), before);
@@ -231,8 +239,12 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the changes of the chunk at an index, or null if they must first be read from the
-     * files. {@link ChunkCache#get} then starts that read.
+     * Returns the changes of the chunk at an index. Returns null if the changes, or old values that
+     * the caller wants, must first be read from the files. That read is then started.
+     *
+     * @param withOldValues the keys whose changes must include their old values, or null for none
+     * @param quota the caller's budget of work for its current run on the event loop. If a read is
+     *     started, that run is ended, and the caller runs again when the read is done.
      */
     @Nullable
     List<RecordedChange> changes(int chunk, @Nullable KeyRange withOldValues, Quota quota) {
@@ -280,8 +292,8 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the time of the first change from a revision on, or {@code nowMs} if there is none.
-     * If that change is only in the files, the result may be a little later.
+     * Returns the time of the first change in or after a revision, or {@code nowMs} if there is
+     * none. If that change is only in the files, the result may be a little later.
      */
     long timeOf(long revision, long nowMs) {
         int i = chunkOf(revision);
@@ -348,8 +360,9 @@ final class ChangeLog {
 
     /**
      * Records that the bytes before a position are gone, and raises {@link #missingThrough} to the
-     * last revision that needs any of them. A chunk in the heap still has its own copy of the old
-     * values, so it counts as missing only when {@link #evict} removes that copy.
+     * last revision with a change that lies in those bytes or borrows from them. A chunk in the
+     * heap still has its own copy of the old values, so it counts as missing only when
+     * {@link #evict} removes that copy.
      */
     private void loseBefore(long position) {
         intactFrom = Math.max(intactFrom, position);

@@ -79,9 +79,9 @@ final class ChangeReader implements ChangeSource {
             throws UnreadableChange {
         ByteBuffer bytes = bytes(position, ChangeFormat.length(frame), backwards);
         if (bytes.getInt(bytes.position()) == 0) {
-            // The change's end is there, but its start is zeros. That is no damage: a history
-            // received from the leader is cut off at an arbitrary byte, which may be inside a
-            // change.
+            // The last bytes of the change are in the file, but its first bytes are zeros. Report
+            // it as absent and not as damaged. A leader sends only the newest bytes of its history
+            // along with a snapshot, so a received history may begin in the middle of a change.
             throw UnreadableChange.absent(position);
         }
         RecordedChange change = ChangeFormat.decode(position, bytes, frame);

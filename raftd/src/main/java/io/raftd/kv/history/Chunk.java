@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * first and last position (byte offset in the history), revision and time stay in the heap even
  * when the changes are only in the files.
  *
- * <p>A change may <i>borrow</i> its old value, which the files then have only in the key's previous
- * change. So reading a chunk may need bytes from before its start.
+ * <p>A change may <i>borrow</i> its old value, which means that the files do not repeat that value,
+ * but have it only as the new value of the key's previous change. So reading a chunk may need bytes
+ * from before its start.
  */
 final class Chunk {
     /** The heap size of a chunk without its changes. */
@@ -32,8 +33,8 @@ final class Chunk {
     int heapBytes;
 
     /**
-     * How many bytes before {@link #start} the oldest change lies from which this chunk borrows an
-     * old value. It is 0 if the chunk borrows from no earlier chunk.
+     * The distance in bytes from {@link #start} back to the oldest change from which this chunk
+     * borrows an old value. It is 0 if the chunk borrows from no earlier chunk.
      */
     private int reach;
 
@@ -42,8 +43,9 @@ final class Chunk {
     List<RecordedChange> changes;
 
     /**
-     * Returns the heap that the changes take in their present form. It differs from
-     * {@link #heapBytes} if they are stored compactly as {@link Deletions}.
+     * Returns the heap that the changes take in their present form. That is {@link #heapBytes},
+     * unless they are in the form {@link Deletions}, a compact list for changes that all delete
+     * keys.
      */
     long heldBytes() {
         return changes instanceof Deletions packed

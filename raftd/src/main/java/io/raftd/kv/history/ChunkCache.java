@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Reads chunks (runs of consecutive changes) from the history's files on another thread, and caches
  * the most recently used ones.
  *
- * <p>A stored change may lack its old value, which the files then have only in the key's previous
- * change. Fetching such a value costs another read, so the cache does that only for the keys whose
- * old values a reader asks for.
+ * <p>A stored change may lack its old value, because the files may have that value only as the new
+ * value of the key's previous change. Fetching such a value costs another read, so the cache does
+ * that only for the keys whose old values a reader asks for.
  */
 final class ChunkCache {
     private final ReadQueue reads;
@@ -27,8 +27,8 @@ final class ChunkCache {
 
     /**
      * Identifies a read in progress, so that readers who need the same data can wait for one read.
-     * If {@code keys} is null, the read fetches a chunk that is not cached. Otherwise it fetches
-     * the old values of those keys for a chunk that is.
+     * If {@code keys} is null, the read fetches a chunk that is not cached. Otherwise the chunk is
+     * cached already, and the read fetches the missing old values of those keys.
      */
     private record Load(Chunk chunk, @Nullable KeyRange keys) {}
 
@@ -38,11 +38,15 @@ final class ChunkCache {
     }
 
     /**
-     * Returns the changes of chunk {@code i} if they are cached. Otherwise it starts to read them,
-     * tells the quota to wait for that read, and returns null. It also returns null if the read has
-     * failed.
+     * Returns the changes of chunk {@code i}, if they are cached and include the old values of
+     * {@code keys}. If the chunk or one of those values is not cached, it starts a read from the
+     * files and returns null. The caller should then ask again when the read is done. A read that
+     * fails caches nothing, so the result stays null.
      *
      * @param keys the keys whose changes need their old values, or null for none
+     * @param quota the caller's budget of work for its current run on the event loop. If the caller
+     *     has to wait for a read, this method ends that run with {@link Quota#await}, so that the
+     *     caller runs again when the read is done.
      */
     @Nullable
     List<RecordedChange> get(List<Chunk> chunks, int i, @Nullable KeyRange keys, Quota quota) {

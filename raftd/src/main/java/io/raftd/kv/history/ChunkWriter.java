@@ -16,9 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes complete chunks (runs of consecutive changes) to the history's files, and deletes the
  * bytes that are no longer needed. It does both in <i>jobs</i> on a worker thread, one job at a
- * time. After a job has failed, the chunks wait in the heap until the next call of {@link #check}.
+ * time. After a job has failed, the chunks wait in the heap until the next call of {@link #check}
+ * tries again.
  *
- * <p>A <i>position</i> is a byte offset in the history.
+ * <p>A <i>position</i> is a byte offset in the history. The <i>buffer for new changes</i> is the
+ * amount of heap that is planned for the newest changes, written or not
+ * ({@link HistorySpace#bufferBytes}).
  */
 final class ChunkWriter {
     private final HistorySpace space;
@@ -29,13 +32,14 @@ final class ChunkWriter {
     private long unwrittenBytes;
 
     /**
-     * How many unwritten bytes are tolerated beyond the usual limit before the store must pause its
-     * writes. This keeps a large deletion from stalling the store.
+     * The store pauses applying writes while the unwritten changes fill more than half of the
+     * buffer for new changes. The credit is how many bytes are tolerated on top of that, so that a
+     * large deletion does not stall the store.
      *
      * <p>Deleting keys adds the heap size of the resulting changes to the credit, because the
      * deletion has freed as much heap as they take. Each written byte takes half a byte of credit
-     * away. So for every 2 MiB that the disk writes, the backlog shrinks by 1 MiB and later entries
-     * may add 1 MiB.
+     * away. So when the disk writes 2 MiB, the credit falls by only 1 MiB. Later log entries may
+     * then add 1 MiB of new changes, and the backlog still shrinks by 1 MiB.
      */
     private long credit;
 
@@ -89,7 +93,10 @@ final class ChunkWriter {
         return failing;
     }
 
-    /** Returns how many bytes of the disk the changes that are kept for readers may take. */
+    /**
+     * Returns the disk space in bytes for the changes that readers may ask for. It is measured
+     * again in each job.
+     */
     long allowance() {
         return share.allowance();
     }
@@ -113,8 +120,8 @@ final class ChunkWriter {
 
     /**
      * Returns whether the unwritten changes, less the {@link #credit} for deletions, fit into half
-     * of the buffer. If the writer {@link #isBehind} and this is true, then deletions are the only
-     * reason.
+     * of the buffer for new changes. If both this and {@link #isBehind} are true, then the writer
+     * is behind only because of deletions.
      */
     boolean isWithinCredit() {
         return unwrittenBytes - credit <= space.bufferBytes() / 2;
@@ -181,8 +188,9 @@ final class ChunkWriter {
 
     /**
      * Returns the chunks for the next job: the oldest unwritten ones, up to about a quarter of the
-     * buffer. The store pauses applying log entries when half of the buffer is unwritten. A job
-     * takes only half of that, so that the store can go on while the next job runs.
+     * buffer for new changes. The store pauses applying log entries when the unwritten changes fill
+     * half of that buffer. With jobs of half that amount, the store can go on as soon as one job is
+     * done, while the next one runs.
      */
     private List<Chunk> nextBatch() {
         List<Chunk> batch = new ArrayList<>();

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * written to the history's files. It takes a fraction of the heap of ordinary
  * {@link RecordedChange} objects, which it creates only on demand.
  *
- * <p>The list does not copy the deleted values. It points to them in the pages of the copy-on-write
- * key tree from before the deletion. The store has replaced those pages with copies, so they never
- * change again, and any thread may read them.
+ * <p>The list does not copy the deleted values. The store keeps its keys in a copy-on-write tree,
+ * and the list points to the values in that tree's pages (nodes) from before the deletion. The
+ * store has replaced those pages with copies, so they never change again, and any thread may read
+ * them.
  */
 final class Deletions extends AbstractList<RecordedChange> implements RandomAccess {
     /**

@@ -21,8 +21,8 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     private final boolean keeping;
 
     /**
-     * Creates an empty store of bytes. If {@code keeping} is false, it discards whatever is written
-     * to it, which suits a history that nobody reads.
+     * Creates an instance without any bytes. If {@code keeping} is false, the instance discards
+     * whatever is written to it, which suits a history that nobody reads.
      */
     HeapFiles(boolean keeping) {
         this.keeping = keeping;
@@ -49,13 +49,16 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     }
 
     /**
-     * Does nothing. Marking makes the bytes durable for a restart, which bytes in the heap cannot
-     * survive.
+     * Does nothing. With real files, this call fsyncs the history and records where it ends at a
+     * snapshot, so that a restart can recover it. Bytes in the heap do not survive a restart.
      */
     @Override
     public void mark(long index, long end) {}
 
-    /** Does nothing. An index only speeds up a restart, which bytes in the heap cannot survive. */
+    /**
+     * Does nothing. With real files, this call stores a summary of the history, which spares a
+     * restart a scan of the files. Bytes in the heap do not survive a restart.
+     */
     @Override
     public void writeIndex(long snapshot, Content index) {}
 

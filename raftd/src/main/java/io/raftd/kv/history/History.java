@@ -12,31 +12,39 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the changes to the keys, and decides when to drop them. All replicas agree on the
- * {@link #oldest} revision of the history, because the outcome of a command can depend on it.
+ * Records the changes to the keys, so that clients can watch or read keys from a past revision, and
+ * decides when to drop those changes. All replicas agree on the {@link #oldest} revision of the
+ * history, because the outcome of a command can depend on it.
  *
- * <p>A history begins with a {@link Ledger}, a replicated list of the sizes of its revisions. While
- * it has one, each replica drops the oldest revisions when they exceed a size limit, and snapshots
- * contain the changes. The leader's first {@link #trim} command ends the ledger. From then on, only
- * commands move the oldest revision, and the changes stay in each node's own files.
+ * <p>A history works in one of two ways. At first it has a {@link Ledger}, a replicated list of the
+ * sizes of its revisions. Each replica then drops the oldest revisions when their total size
+ * exceeds a limit, and snapshots contain the changes. The first <i>trim</i>, a command with which
+ * the leader sets the oldest revision, discards the ledger for good. From then on, only commands
+ * move the oldest revision, and snapshots leave the changes in each node's own files. A client's
+ * command to drop old changes is called a <i>compaction</i>.
  *
  * <p>A node may have more or fewer changes than the cluster has agreed on
- * ({@link #oldestReadable}). It keeps more for its own clients: the newest revision, and what they
- * ask for with {@link #retainFrom} and {@link #hold}. It has fewer if its files are damaged or
- * exceed their share of the disk.
+ * ({@link #oldestReadable}). It may have more, because it always keeps the newest revision, and
+ * whatever its own clients ask for with {@link #retainFrom} and {@link #hold}. It has fewer if its
+ * files are damaged or exceed their share of the disk.
  *
  * <p>A <i>position</i> is a byte offset in this node's files, and a <i>chunk</i> is a run of
- * changes that are written and dropped together. A <i>tombstone</i> points from a deleted key to
- * its last change. A <i>view</i> is a reader of the store at one fixed revision. The <i>spare
- * heap</i> is the part of the store's memory that its current data leaves unused.
+ * changes that are written and dropped together. A <i>tombstone</i> remembers a deleted key, and
+ * the position of the change that deleted it. A <i>view</i> is a reader of the store at one fixed
+ * revision. The <i>spare heap</i> is the part of the store's memory that its current data leaves
+ * unused. The <i>feature level</i> is the version of the data formats and commands that all members
+ * have agreed to use.
  *
- * <p>The revisions are ordered as follows:
+ * <p>The fields that hold revisions obey these rules:
  *
  * <ul>
- *   <li>{@code compacted <= oldest <= firstChanged}, because a trim moves {@code oldest} past the
- *       last compaction, and the revision that starts a history has no changes.
- *   <li>{@code compacted <= oldestResumable}, because no watch may skip a compaction.
- *   <li>{@code untimedThrough <= newest}, because a snapshot's changes come first.
+ *   <li>{@code compacted <= oldest <= firstChanged}, because a compaction sets {@code oldest} and a
+ *       later trim only raises it, and because the history may begin with a revision that has no
+ *       changes.
+ *   <li>{@code compacted <= oldestResumable}, because a watch from before a compaction must be told
+ *       that its changes are gone.
+ *   <li>{@code untimedThrough <= newest}, because the changes that were copied from a snapshot are
+ *       recorded before all others.
  *   <li>{@code copiedFrom <= oldest} while a snapshot copies the changes.
  *   <li>{@code oldestReadable} can be on either side of {@code oldest}. At the end of each
  *       revision, it rises to the least of {@code oldest}, {@code retainedFrom} and {@code newest}.
@@ -69,9 +77,9 @@ public final class History {
     private boolean mayBorrow;
 
     /**
-     * A new change may refer to an earlier one for its old value only if that lies at or after this
-     * position. {@link #clear} raises it, so that nothing depends on the changes that it has
-     * dropped.
+     * A new change may leave out its old value, and refer to an earlier change for it, only if that
+     * earlier change lies at or after this position. {@link #clear} raises it, so that no new
+     * change depends on those that were cleared.
      */
     private long borrowsFrom;
 
@@ -114,8 +122,8 @@ public final class History {
     private long untimedThrough;
 
     /**
-     * The time of the newest change that a trim, a size limit or a lack of space has dropped, as
-     * opposed to a client's compaction.
+     * The time of the newest change that was <i>squeezed</i> out of the history: dropped by a trim,
+     * a size limit or a lack of space. Changes that a client's compaction has dropped do not count.
      */
     private long squeezedMs = Long.MIN_VALUE;
 
@@ -162,8 +170,8 @@ public final class History {
     }
 
     /**
-     * Sets the source of the spare heap's size in bytes, which limits the tombstones and the
-     * changes that wait to be written.
+     * Sets a function that returns the current size of the spare heap in bytes. That size limits
+     * the tombstones, and the changes that wait to be written.
      */
     public void limitHeap(LongSupplier spare) {
         spareBytes = spare;
@@ -171,7 +179,8 @@ public final class History {
 
     /**
      * Sets how many bytes of the spare heap must stay free for other uses while the changes of a
-     * large deletion wait to be written. See {@link #isCongested}.
+     * large deletion wait to be written. If less is free, the store must pause its writes
+     * ({@link #isCongested}).
      */
     public void leaveSpare(long bytes) {
         leastSpare = bytes;
@@ -179,15 +188,16 @@ public final class History {
 
     /**
      * Sets the cluster's feature level as of the last applied entry. From {@link #BORROWING_LEVEL}
-     * on, a history without a ledger writes new changes in the smaller formats.
+     * on, a history without a ledger writes new changes in smaller formats, which nodes of earlier
+     * releases cannot read.
      */
     public void allow(int featureLevel) {
         mayBorrow = featureLevel >= BORROWING_LEVEL;
     }
 
     /**
-     * Starts an empty history for a store that is at {@code revision}. It has a ledger with a limit
-     * of {@code limit} bytes.
+     * Starts an empty history that begins at revision {@code newOldest}, for a store that is at
+     * {@code revision}. The history gets a ledger with a limit of {@code limit} bytes.
      */
     public void start(long limit, long newOldest, long revision) {
         started = true;
@@ -211,8 +221,9 @@ public final class History {
     }
 
     /**
-     * Empties the history, as after a restore, and lets it begin again at {@code newOldest}. The
-     * store is at {@code revision}. Open views can still read the changes that they {@link #hold}.
+     * Empties the history, as is needed after a restore from a backup, and lets it begin again at
+     * {@code newOldest}. The store is at {@code revision}. Open views can still read the changes
+     * that they {@link #hold}.
      */
     public void clear(long newOldest, long revision) {
         ledger = ledger == null ? null : new Ledger(ledger.limit());
@@ -283,11 +294,11 @@ public final class History {
     }
 
     /**
-     * Returns the first revision at which a watch may resume even if this node no longer has the
-     * changes from there on. (A watch of a single key can do that if it can show that the key did
-     * not change meanwhile.) A watch that asks for an earlier revision must be told that a client
-     * has compacted the history, or that the keys were replaced. The value is not replicated, and
-     * snapshots do not record it.
+     * Returns the lowest revision from which a watch may be continued although this node no longer
+     * has all changes since then. That is possible for a watch of a single key, if the key's
+     * metadata shows that it has not changed meanwhile. It is not allowed from an earlier revision,
+     * because the watch must then be told that a client has compacted the history, or that all keys
+     * were replaced. The value is not replicated, and snapshots do not record it.
      */
     public long oldestResumable() {
         return oldestResumable;
@@ -303,7 +314,8 @@ public final class History {
 
     /**
      * Notes that no key changed in a revision. A watch from that revision then misses nothing by
-     * starting at the next one, even if the history begins only there. See {@link #skipEmpty}.
+     * starting at the next one, even if the history begins only there. Only the last such revision
+     * is remembered, for {@link #skipEmpty}.
      */
     public void noteEmpty(long revision) {
         emptyRevision = revision;
@@ -367,8 +379,8 @@ public final class History {
     /**
      * Returns the time of the newest change that a trim, a size limit or a lack of space has
      * dropped. If that time is recent, the history is too short for its readers. Returns
-     * Long.MIN_VALUE if no change was dropped like that, or if the limit has doubled since, so that
-     * the shortage is over.
+     * Long.MIN_VALUE if no change was dropped like that. It also does if the {@link #limit} has at
+     * least doubled since, because the shortage then counts as over.
      */
     long squeezedMs() {
         return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
@@ -376,7 +388,8 @@ public final class History {
 
     /**
      * Returns a chunk that this node has dropped for lack of space although the cluster's history
-     * still includes it, or null. A leader uses it to trim the history to what its disk holds.
+     * still includes it, or null. A leader uses it to propose a trim up to that chunk, once the
+     * chunk is old enough.
      */
     @Nullable
     Chunk evicted() {
@@ -470,17 +483,18 @@ public final class History {
     }
 
     /**
-     * Passes the tree of all keys from before a large revision when that revision begins, and null
-     * when it ends. If the revision's deletions have to wait for the disk, they can then point to
-     * their old values in that tree instead of copying them.
+     * Call this before a large revision is applied, with the store's copy-on-write tree of all keys
+     * as it is then. Call it again with null when the revision is complete. If the revision's
+     * deletions have to wait for the disk, they can then point to their old values in that tree
+     * instead of keeping copies.
      */
     public void shareWith(@Nullable KeyTree before) {
         log.shareWith(before);
     }
 
     /**
-     * Returns the part of {@link #heapBytes} that consists of pages of the trees that were passed
-     * to {@link #shareWith}.
+     * Returns the part of {@link #heapBytes} that consists of pages (nodes) of the trees that were
+     * passed to {@link #shareWith}.
      */
     public long sharedBytes() {
         return log.sharedBytes();
@@ -556,16 +570,17 @@ public final class History {
     }
 
     /**
-     * Asks this node to keep the changes from a revision on for its own clients, even after the
-     * cluster has dropped them. That does not bring back changes that are gone, and a lack of disk
-     * space overrides it.
+     * Asks this node to keep the changes of {@code revision} and all later ones for its own
+     * clients, even after the cluster has dropped them. The call does not bring back changes that
+     * are gone, and the changes are still dropped if the disk has no space for them.
      */
     public void retainFrom(long revision) {
         retainedFrom = revision;
     }
 
     /**
-     * Keeps the changes from a revision on for a view, and returns the action that releases them.
+     * Keeps the changes of {@code revision} and all later ones, because a view needs them. Returns
+     * the action that releases them.
      */
     public Runnable hold(long revision) {
         held.merge(revision, 1, Integer::sum);
@@ -577,17 +592,18 @@ public final class History {
     }
 
     /**
-     * Returns how many bytes one view may use to fetch old values before it needs them. The open
-     * views share a quarter of the spare heap that the tombstones leave.
+     * Returns how many bytes of heap one view may use to read ahead, that is, to fetch the old
+     * values of keys that it has not reached yet. A quarter of the spare heap that the tombstones
+     * do not use is divided among the views for that.
      */
     long readAheadBytes() {
         return Math.max(0, spareBytes.getAsLong() - tombstones.bytes()) / 4 / (views + 1);
     }
 
     /**
-     * Keeps all changes from the oldest revision on while a snapshot copies them, and returns the
-     * action that releases them. Unlike with {@link #hold}, they stay even if they exceed the
-     * history's share of the disk, because the snapshot would fail without them.
+     * Keeps all changes that the ledger lists while a snapshot copies them, and returns the action
+     * that releases them. Unlike with {@link #hold}, they stay even if they exceed the history's
+     * share of the disk, because the snapshot would fail without them.
      */
     Runnable holdLedger() {
         Runnable release = hold(oldest);
@@ -599,8 +615,8 @@ public final class History {
     }
 
     /**
-     * Frees the chunks and tombstones that no reader needs. Returns false if the quota ran out
-     * first.
+     * Frees the chunks and tombstones that no reader needs. Returns false if it has used up
+     * {@code quota}, the amount of work that it may do in this call, and so must be called again.
      */
     public boolean reclaim(Quota quota) {
         dropUnneeded();
@@ -608,9 +624,9 @@ public final class History {
         if (!tombstones.sweep(quota)) {
             return false;
         }
-        // Once the tombstones take two thirds of the spare heap, forget those of the older half of
-        // the revisions. Otherwise they would reach the limit, where all of them are dropped at
-        // once.
+        // Once the tombstones take two thirds of the spare heap, forget those from the older half
+        // of the revisions. Otherwise they would grow until they fill the spare heap, and then all
+        // of them would be dropped at once.
         if (tombstones.bytes() > 0 && tombstones.bytes() > spareBytes.getAsLong() / 3 * 2) {
             long middle = (Math.max(tombstones.since(), oldestReadable) + oldestNeeded()) / 2;
             if (middle > tombstones.since() && middle < oldestNeeded()) {
@@ -637,8 +653,8 @@ public final class History {
     }
 
     /**
-     * Drops the changes that are no longer needed or do not fit, measures the disk space again, and
-     * retries a failed write. Call this about once a second.
+     * Drops the changes that are no longer needed or do not fit on the disk, measures the disk
+     * space again, and retries a failed write. Call this about once a second.
      */
     public void check() {
         if (!log.chunks().isEmpty() || log.writer.isFailing()) {

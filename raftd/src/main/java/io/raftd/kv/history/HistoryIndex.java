@@ -30,12 +30,18 @@ import org.jspecify.annotations.Nullable;
  *   tombstone = length(2) key revision(8) position(8)
  * </pre>
  *
- * <p>The digest is the hash of the store that the index belongs to. The positions at the end are
- * those of the store's keys, in key order. {@code since} is {@link Tombstones#since}. A chunk's
- * <i>reach</i> says how far before its start the changes lie from which it takes old values. Only
- * version 2 has that field, and it is written only if some chunk has a reach.
+ * <p>The digest is the hash of the store that the index belongs to. {@code since} is the revision
+ * up to which tombstones may have been forgotten. The positions at the end are those of the last
+ * changes of the store's keys, in key order.
  *
- * @param from the revision from which the chunks have all changes
+ * <p>A chunk is described by its range of positions, the revision and time of its first and of its
+ * last change, its number of deletions, and its size in the heap. Its <i>index</i> is the number of
+ * changes of its first revision that lie in earlier chunks. A change may refer to an earlier one
+ * for its old value, and a chunk's <i>reach</i> is the distance from its start back to the oldest
+ * change that it refers to. Only version 2 has that field, and version 2 is written only if some
+ * chunk has a reach.
+ *
+ * @param from the first revision from which on no change is missing from the chunks
  */
 record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
     private static final int WITHOUT_REACH = 1;

@@ -58,8 +58,9 @@ public final class HistoryLoader {
     }
 
     /**
-     * Copies one change from the snapshot. The keys come later in the snapshot, so until then a
-     * tombstone remembers the position of each key's last change, even if the key was not deleted.
+     * Copies one change from the snapshot. A snapshot has its changes before its keys, so the keys
+     * are not loaded yet. Until they are, a tombstone remembers the position of each key's last
+     * change, even if the key was not deleted.
      */
     public void copy(
             byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
@@ -80,7 +81,10 @@ public final class HistoryLoader {
         return copy.tombstones().bytes() == 0 ? cell : cell.at(copy.tombstones().take(key));
     }
 
-    /** Drops the tombstones if they no longer fit into the heap, because the state has grown. */
+    /**
+     * Drops all tombstones if they no longer fit into the heap. Call this as more of the snapshot's
+     * state is loaded, because that leaves less heap for them.
+     */
     public void fitHeap() {
         copy.limitTombstones();
     }
@@ -100,8 +104,8 @@ public final class HistoryLoader {
 
     /**
      * Recovers the history from the files, up to the mark of a snapshot, and links the keys to
-     * their last changes. It uses the stored {@link HistoryIndex} if there is a valid one, and
-     * otherwise scans the files.
+     * their last changes. It uses the {@link HistoryIndex}, a summary that may have been stored
+     * with the mark, if that is valid, and otherwise scans the files.
      *
      * @param snapshot the snapshot's log index
      * @param digest the hash of the snapshot's store, which a stored index must match
@@ -130,9 +134,9 @@ public final class HistoryLoader {
     }
 
     /**
-     * Returns the index that was stored with the snapshot's mark, or null if there is no usable
-     * one. The oldest chunks (runs of changes) are left out if their files have been deleted since,
-     * or if the heap cannot hold the descriptions of all chunks.
+     * Returns the summary of the history that was stored with the snapshot's mark, or null if there
+     * is no usable one. The oldest chunks (runs of changes) are left out if their files have been
+     * deleted since, or if the heap cannot hold a {@link Chunk} object for each of them.
      */
     private @Nullable HistoryIndex readIndex(
             long snapshot, long digest, KeyTree keys, HistoryFiles.Extent stored) {
@@ -168,9 +172,10 @@ public final class HistoryLoader {
     }
 
     /**
-     * Builds the index by reading the files backwards from their end. It stops when it has all
-     * wanted changes, when the heap can describe no more of them, or at the first change that is
-     * missing or damaged.
+     * Builds the summary of the history by reading the files backwards from their end. It stops
+     * when it has all changes from revision {@code first} on and the earlier changes that hold
+     * their old values, when the heap cannot hold any more {@link Chunk} objects, or at the first
+     * change that is missing or damaged.
      */
     private HistoryIndex scan(
             HistoryFiles.Extent stored,
@@ -191,9 +196,9 @@ public final class HistoryLoader {
             }
 
         } catch (IOException e) {
-            // A change that is missing at the start of the files is no damage: the node went on
-            // deleting old files after it took the snapshot. Nor is a change that release 1.2.0
-            // left out to save space.
+            // Two failures are expected, and are not reported as damage. A change may be missing at
+            // the start of the files, because the node went on deleting old files after it took the
+            // snapshot. Or release 1.2.0 may have left the change out to save disk space.
             if (!(e instanceof UnreadableChange change
                     && (change.isLeftOut()
                             || change.absent && change.position < stored.certain()))) {
@@ -226,8 +231,8 @@ public final class HistoryLoader {
         final long first;
 
         /**
-         * The lowest position that the changes scanned so far need, including the earlier changes
-         * that hold their old values. Only changes from revision {@link #first} on count.
+         * The position back to which the scan must go, because the changes scanned so far refer to
+         * changes there for their old values. Only changes from revision {@link #first} on count.
          */
         long needed = Long.MAX_VALUE;
 
@@ -267,7 +272,7 @@ public final class HistoryLoader {
         /**
          * Links a key to this change, unless the backward scan has already found a later change of
          * the key. Returns false if this is the key's last change but contradicts the snapshot, for
-         * example because it wrote another value than the key has there.
+         * example because it wrote another value than the key has in the snapshot.
          */
         private boolean link(RecordedChange change) {
             PackedCell live = keys.find(change.key());

@@ -8,17 +8,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides how much of the history of changes the cluster keeps. It turns "keep the changes of the
  * last ten minutes" into commands, which the leader writes to the log so that all replicas drop the
- * same changes. Older changes stay too while the history is below a minimum size: an eighth of the
- * limit of the state, or 64 MiB if that is less.
+ * same changes. Older changes stay too while the history is below a minimum size: 64 MiB, or an
+ * eighth of the size limit of the <i>state</i> (all keys, values, leases and sessions) if that is
+ * less.
  *
- * <p>From feature level 4 on, the leader sends <i>trim</i> commands, which name the oldest revision
- * to keep. A node whose disk cannot hold that much drops more by itself.
+ * <p>The commands depend on the cluster's <i>feature level</i>, the version of the data formats and
+ * commands that all members have agreed to use. From level 4 on, the leader sends <i>trim</i>
+ * commands, which name the oldest revision to keep. A node whose disk cannot hold that much drops
+ * more by itself.
  *
  * <p>Below level 4, every snapshot contains the changes, so all nodes must keep the same ones. The
- * leader then sets a limit in bytes, which each replica enforces with its {@link Ledger}. That
- * limit must fit the leader's disk. A node of an earlier release may keep the whole history in its
- * heap, so the limit is also at most an eighth of the state's limit plus half of what the state
- * leaves unused.
+ * leader then sets a limit in bytes, which each replica enforces with its {@link Ledger}, a
+ * replicated list of the sizes of the revisions. That limit must fit the leader's disk. A node of
+ * an earlier release may keep the whole history in its heap, so the limit is also at most an eighth
+ * of the state's limit plus half of what the state leaves unused.
  *
  * @param windowMs for how long changes are kept, if there is enough space
  */
@@ -44,14 +47,15 @@ public record HistoryPolicy(long windowMs) {
             return oldest > history.oldest() ? new MvccCommand.TrimHistory(oldest) : null;
         }
         // The first trim raises the cluster to level 4, which is not worth it while the history is
-        // small enough for snapshots. But a history also counts as too large if its limit has just
-        // dropped recent changes: one huge revision can leave it almost empty.
+        // small enough to be part of every snapshot. The history's size alone does not show that it
+        // has outgrown them, because one huge revision can exceed the size limit and leave it
+        // almost empty. So it also counts as outgrown if the limit has just dropped recent changes.
         boolean outgrown = history.bytes() > least / 16 || nowMs < shortUntilMs(history);
         if (level >= Snapshot.SEPARATE_HISTORY_LEVEL && outgrown) {
             return new MvccCommand.TrimHistory(history.oldest());
         }
-        // If the level allows a trim, keep the limit at 64 MiB until the first one, so that a large
-        // change is not dropped before that trim is applied.
+        // If the level allows a trim, keep the limit at 64 MiB until the first trim. A lower limit
+        // could drop a large change before that trim is applied and ends the limit.
         long limit = level >= Snapshot.SEPARATE_HISTORY_LEVEL
                 ? MvccCommand.SMALL_HISTORY_BYTES
                 : steppedLimit(
@@ -93,8 +97,8 @@ public record HistoryPolicy(long windowMs) {
 
     /**
      * Returns the oldest revision to keep, or 0 if no trim is due. The history keeps the changes
-     * from revision {@code recent} on, and at least {@code least} bytes. A trim is due only once it
-     * exceeds that size by a quarter of {@code least}, so that the commands are few.
+     * from revision {@code recent} on, and at least {@code least} bytes. A trim is due only once
+     * the history exceeds that size by a quarter of {@code least}, so that the commands are few.
      */
     private static long oldestKept(History history, long recent, long least) {
         ChangeLog log = history.log;
@@ -107,8 +111,10 @@ public record HistoryPolicy(long windowMs) {
     /**
      * Returns the oldest revision to keep if the leader has already dropped changes for lack of
      * space, or 0 if no trim is due for that reason. {@link #oldestKept} sees only the changes that
-     * the leader still has, so it may never trim in that case. This method trims up to the dropped
-     * changes once they are older than {@link #windowMs}, which happens about once per window.
+     * the leader still has. If its disk holds less than the window, that method would never trim,
+     * and nodes with larger disks would keep ever more. So this method returns the revision of a
+     * dropped change once that change is older than {@link #windowMs}. That happens about once per
+     * window.
      */
     private long oldestEvicted(History history, long nowMs, long least) {
         Chunk gone = history.evicted();

@@ -14,9 +14,10 @@ import java.util.List;
  * Captures the history of changes at the moment of a snapshot, so that another thread can write it.
  * It must be closed on the event loop.
  *
- * <p>Until the leader first trims the history, the snapshot is <i>self-contained</i>: it includes
- * the changes, which {@link #forEach} supplies. After that, the changes stay in the history's own
- * files, and {@link #mark} records where they ended at this snapshot.
+ * <p>Until the leader first <i>trims</i> the history (sets its oldest revision with a command), the
+ * snapshot is <i>self-contained</i>: it includes the changes, which {@link #forEach} supplies.
+ * After that, the changes stay in the history's own files, and {@link #mark} records where they
+ * ended at this snapshot.
  */
 public final class HistorySnapshot implements AutoCloseable {
     private final ChangeLog log;
@@ -35,9 +36,9 @@ public final class HistorySnapshot implements AutoCloseable {
     private final long digestChange;
 
     /**
-     * The chunks (runs of changes) to list in a {@link HistoryIndex}. The list is empty if no index
-     * is needed, because the snapshot is self-contained or the history is short enough to scan at a
-     * start.
+     * The chunks (runs of changes) to list in the {@link HistoryIndex}, a summary that spares a
+     * starting node a scan of the files. The list is empty if no index is needed, because the
+     * snapshot is self-contained or the history is short enough to scan at a start.
      */
     private final List<Chunk> indexed;
 
@@ -71,7 +72,8 @@ public final class HistorySnapshot implements AutoCloseable {
 
     /**
      * Describes an empty history for a store at {@code revision}, for a snapshot that leaves the
-     * changes out. The snapshot keeps the format that it would have with the given history.
+     * changes out. The snapshot is self-contained if and only if a full snapshot of {@code history}
+     * would be.
      */
     public HistorySnapshot(History history, long revision) {
         log = history.log;
@@ -101,7 +103,10 @@ public final class HistorySnapshot implements AutoCloseable {
         return digestChange;
     }
 
-    /** Returns whether the snapshot relies on the files, and so must {@link #mark} them. */
+    /**
+     * Returns whether the snapshot leaves its changes in the history's files, so that its writer
+     * must call {@link #mark}.
+     */
     public boolean needsMark() {
         return needsMark;
     }
@@ -175,7 +180,8 @@ public final class HistorySnapshot implements AutoCloseable {
      * next start a scan of the files. A failure of either step only causes a warning, because the
      * snapshot is valid without them.
      *
-     * @param digest the digest of the store that has these keys and tombstones
+     * @param digest the hash of the store's state at the snapshot
+     * @param tombstones the store's recently deleted keys at the snapshot
      */
     public void mark(long index, long digest, KeyTree keys, Tombstones tombstones) {
         try {

@@ -24,8 +24,8 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
 
     /**
      * Returns the space for the store that replaces this one when a snapshot is loaded. Files on
-     * disk are handed over to the new store. A history that is kept only in the heap is not, so the
-     * new store then gets an empty space of its own.
+     * disk are handed over to the new store. If the history is kept only in the heap, the new store
+     * gets an empty space of its own.
      */
     HistorySpace forNextStore() {
         return files instanceof HeapFiles heap && heap.isKeeping() ? inHeap() : this;
@@ -36,10 +36,10 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * Returns how many bytes back the key's previous change may lie, if a new change is to refer to
-     * it for its old value instead of repeating that value. Up to this many bytes of expired
-     * changes must then stay on disk. So the distance is at most a sixteenth of {@code allowance},
-     * the history's share of the disk.
+     * A new change may leave out its old value and refer to the key's previous change for it, but
+     * only if that change is near. This method returns the greatest allowed distance in bytes. Up
+     * to this many bytes of expired changes must stay on disk, because newer changes refer to them.
+     * So the distance is at most a sixteenth of {@code allowance}, the history's share of the disk.
      */
     long borrowingDistance(long allowance) {
         return Math.min(
@@ -56,8 +56,8 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
 
     /**
      * Returns how many {@link Chunk} objects the history may keep in the heap, if the store has
-     * {@code spareBytes} of heap unused. Each describes a run of changes in the files, so this also
-     * limits the history's length.
+     * {@code spareBytes} of heap unused. Each describes a run of changes in the files, so their
+     * number also limits the history's length.
      */
     long maxChunks(long spareBytes) {
         return Math.max(2 * bufferBytes, spareBytes / 2) / Chunk.BYTES;

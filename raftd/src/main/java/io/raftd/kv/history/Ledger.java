@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps account of the size and the hash of each revision in the history of changes. It is used
- * until the leader first trims the history, which needs feature level 4.
+ * until the leader first <i>trims</i> the history, that is, sets its oldest revision with a
+ * command. That command exists only from feature level 4 on (the version of the formats and
+ * commands that all members have agreed to use).
  *
- * <p>Until then, the history is replicated state, so all replicas must keep exactly the same
- * changes. Each drops the oldest revisions when the sizes in its ledger exceed the same limit. The
- * hashes of the remaining changes go into the store's <i>digest</i>, by which replicas compare
- * their states.
+ * <p>Until the first trim, the history is replicated state, so all replicas must keep exactly the
+ * same changes. Each drops the oldest revisions when the sizes in its ledger exceed a limit, which
+ * is the same on all replicas. The hashes of the remaining changes go into the store's
+ * <i>digest</i>, by which replicas compare their states.
  */
 public final class Ledger {
 
@@ -34,8 +36,8 @@ public final class Ledger {
 
     /**
      * For each revision, the total size, hash and number of all changes before it. Subtracting
-     * these from {@link #totals} gives the sums from that revision on. Each page holds
-     * {@link #PAGE_REVISIONS} revisions.
+     * these from {@link #totals} gives the sums from that revision on. Each element of the list is
+     * a <i>page</i>, an array with the sums of {@link #PAGE_REVISIONS} revisions.
      */
     private final List<long[]> pages = new ArrayList<>();
 

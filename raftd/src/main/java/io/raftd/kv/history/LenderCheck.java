@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * Checks, when a history is recovered from its files, which changes still have their old values. A
- * change may <i>borrow</i> its old value: the files then have that value only in the key's previous
- * change, the <i>lender</i>.
+ * change may <i>borrow</i> its old value: the files then have that value only as the new value of
+ * the key's previous change, the <i>lender</i>.
  *
  * <p>The recovered history is a list of chunks, which are runs of consecutive changes. A lender
  * inside those chunks is known to exist. A lender before the first chunk may have been deleted, so
@@ -24,7 +24,8 @@ final class LenderCheck {
     /**
      * The outcome of the check.
      *
-     * @param chunks the chunks that were checked, of which one may have been split in two
+     * @param chunks the chunks that were checked. If a change has lost its lender, its chunk may
+     *     have been split in two after that change.
      * @param needs the lowest position (byte offset) in the files that the usable changes need
      * @param lostThrough the last revision that has lost an old value, or -1 if none has
      */
@@ -33,7 +34,8 @@ final class LenderCheck {
     /**
      * Prepares a check of the chunks that were found, which end at position {@code end}. Readers
      * never ask for revisions before {@code firstWanted}: those changes are kept only as lenders,
-     * so their own lenders are not looked for.
+     * so the check does not try to read their own lenders, and treats any that lie before the first
+     * chunk as gone.
      */
     LenderCheck(List<Chunk> found, long end, long firstWanted) {
         chunks = new ArrayList<>(found);
@@ -87,8 +89,9 @@ final class LenderCheck {
                     || change.revision() >= firstWanted
                             && change.completed(source).absentBytes() == 0;
         } catch (UnreadableChange gone) {
-            // This is no damage. Bytes before the first chunk may have been deleted, or may not
-            // have been part of the history that this node received with a snapshot.
+            // The lender is gone, but that does not mean that the files are damaged. Bytes before
+            // the first chunk may have been deleted, or may not have been part of the history that
+            // this node received with a snapshot.
             return false;
         }
     }

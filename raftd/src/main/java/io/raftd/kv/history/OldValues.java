@@ -18,8 +18,8 @@ public final class OldValues {
     private static final int MAX_VALUE_BYTES = 128 << 10;
 
     /**
-     * How much work (in the unit of {@link Quota}) one search of the files may do before other
-     * readers get their turn.
+     * How much work one search of the files may do before other readers get their turn. It is a
+     * multiple of {@link Quota#KEY}, the cost of visiting one key.
      */
     private static final long READ_WORK = 2048L * Quota.KEY;
 
@@ -35,7 +35,10 @@ public final class OldValues {
     private boolean reading;
     private boolean failed;
 
-    /** Whether the reader is a client, and not a log entry that is being applied. */
+    /**
+     * Whether the reader serves a client's read. Otherwise it serves a Raft log entry that is being
+     * applied, such as a transaction that reads at an old revision.
+     */
     private boolean forClient;
 
     /**
@@ -45,7 +48,7 @@ public final class OldValues {
         /**
          * Looks at about {@code keys} of the reader's next keys. Each one that has changed since
          * the old revision is passed to {@code to}, with the position of its last change in the
-         * history.
+         * history. The work of looking is charged to {@code quota}, the reader's budget of work.
          */
         void changed(int keys, ObjLongConsumer<byte[]> to, Quota quota);
     }
@@ -53,8 +56,9 @@ public final class OldValues {
     /**
      * Creates a reader of the values at {@code revision}.
      *
-     * @param base the store's revision before the last restore, from which stored revisions are
-     *     counted
+     * @param base the store's revision just before it was last restored from a backup, or 0. A
+     *     key's metadata ({@link Cell}) stores its create and mod revision relative to it: the real
+     *     revision is {@code base} plus the stored one. {@code revision} is not relative.
      */
     public OldValues(History history, long revision, long base) {
         this.history = history;
@@ -63,8 +67,9 @@ public final class OldValues {
     }
 
     /**
-     * Marks this reader as serving a client. Its reads from the files then queue behind those of
-     * log entries that are being applied, which hold up all writes while they wait.
+     * Marks this reader as serving a client. Its reads from the files then queue behind the reads
+     * that are needed to apply a Raft log entry, because such an entry holds up all writes while it
+     * waits.
      */
     public void yieldToEntries() {
         forClient = true;
@@ -93,7 +98,8 @@ public final class OldValues {
 
     /**
      * Returns the heap that the last search holds. Returns 0 while all changes after the revision
-     * are in the heap anyway, because the search then only shares their values.
+     * are in the heap anyway, because the search then refers to values that are already counted,
+     * and holds no copies.
      */
     public long heapBytes() {
         return heapBytes > 0 && history.isCold(revision + 1) ? heapBytes : 0;
@@ -103,8 +109,11 @@ public final class OldValues {
      * Searches for the old value of a key that has changed since the revision. {@code newest} is
      * the position (byte offset) of the key's last change in the history.
      *
-     * <p>Returns true if {@link #cell} now has the answer. It returns false if the quota ran out or
-     * the files must be read first. Call it again later then, unless {@link #isLost} is true.
+     * <p>Returns true if {@link #cell} now has the answer. It returns false if the files must be
+     * read first, or if it has used up {@code quota}, the amount of work that the caller may do in
+     * its current run on the event loop. If the files must be read, it ends that run with
+     * {@link Quota#await}. After false, call it again in the next run, unless {@link #isLost} is
+     * true.
      */
     public boolean find(byte[] key, long newest, Upcoming upcoming, Quota quota) {
         if (reading || isLost()) {

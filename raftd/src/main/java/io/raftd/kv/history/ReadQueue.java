@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs reads of the history's files on a worker thread, in the order of their arrival unless one is
- * urgent. Only one read is in progress at a time. That limits memory, because a reader can usually
- * consume its result before the next read has produced another.
+ * urgent. Only one read is in progress at a time. That limits the memory that results take: whoever
+ * asked for one can usually use and release it before the next read is done.
  */
 final class ReadQueue {
     private final Supplier<HistoryFiles.Input> files;
@@ -46,8 +46,8 @@ final class ReadQueue {
     }
 
     /**
-     * Queues a read, ahead of the others if it is urgent. {@code done} gets its result, or nothing
-     * if it has failed.
+     * Queues a read, ahead of the others if it is urgent. {@code done} gets the result, or an empty
+     * Optional if the read has failed.
      */
     <T> void submit(boolean urgent, Read<T> read, Consumer<Optional<T>> done) {
         Runnable job = () -> start(read, done.andThen(unused -> next()));

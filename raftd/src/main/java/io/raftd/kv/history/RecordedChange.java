@@ -6,20 +6,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put or deletion of one key, as the history of changes records it. {@link ChangeFormat} says
- * how the files hold it. They may leave out the old value, if the key's previous change has that as
- * its new value.
+ * One put or deletion of one key, as the history of changes records it. The history's files hold it
+ * in one of several encodings ({@code format}). One of them leaves out the old value, because the
+ * key's previous change has the same bytes as its new value.
  *
  * @param position the byte offset at which the change starts in this node's history
  * @param length the number of bytes that the change takes in the files
  * @param index how many changes of the same revision come before this one
  * @param logIndex the Raft log entry that made the change, or 0 if the change was copied from a
  *     snapshot, which does not record that
- * @param timeMs the cluster time of the change
- * @param previous the position of the key's previous change, or {@link Cell#NOWHERE}
- * @param linkedAfter the revision up to which the node may have forgotten deleted keys when it
- *     recorded this change. If this key was deleted that early, {@code previous} may not point to
- *     the deletion.
+ * @param timeMs when the change was made, on the replicated clock that all members share (the
+ *     cluster time)
+ * @param previous the position of the key's previous change, or {@link Cell#NOWHERE} if there is
+ *     none or it is unknown
+ * @param linkedAfter the revision after which {@code previous} is reliable. A node remembers where
+ *     a deleted key's last change is only for a while. When it recorded this change, it may have
+ *     forgotten the deletions up to this revision. So if this key was deleted by then,
+ *     {@code previous} may be NOWHERE instead of the position of that deletion.
  * @param before the key's value and metadata before the change, or null if it did not exist
  * @param after the key's value and metadata after the change, or null if it was deleted
  * @param absentBytes the length of the old value if the files left it out and {@link #completed}

@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When memory is short, tombstones are forgotten early. Reads at the revisions before those
  * deletions then fail, but watches are not affected, because they need no tombstones. Forgetting
- * only raises {@link #since}, and {@link #sweep} frees the memory later, a little at a time.
+ * usually just raises {@link #since}, the revision up to which tombstones no longer count, and
+ * {@link #sweep} frees the memory later, a little at a time.
  */
 public final class Tombstones {
     private static final byte[] NOTHING = {};
 
     /**
-     * How many tombstones {@link #sweep} examines for each one that is forgotten. They are ordered
-     * by key and not by age, so it has to search for the forgotten ones.
+     * How many tombstones {@link #sweep} examines for each one that is forgotten. The tombstones
+     * are ordered by key and not by age, so it has to search for the forgotten ones.
      */
     private static final int SWEEP_RATE = 4;
 
@@ -40,8 +41,9 @@ public final class Tombstones {
     private long toSweep;
 
     /**
-     * Returns a read-only copy that later changes do not affect. It shares the pages of the
-     * copy-on-write tree, so the caller must unpin the copy's {@link #tree} when it is done.
+     * Returns a read-only copy that later changes do not affect. The copy shares its memory with
+     * this object's copy-on-write tree. When the caller is done with the copy, it must call
+     * {@link KeyTree#unpin} on the copy's {@link #tree}.
      */
     public Tombstones pin() {
         Tombstones copy = new Tombstones();
@@ -52,8 +54,10 @@ public final class Tombstones {
     }
 
     /**
-     * Returns the tombstones as a tree of the deleted keys. In each key's metadata, the field for
-     * the create revision holds the revision of the deletion.
+     * Returns the tombstones as a tree of the deleted keys. The tree is of the same type as that of
+     * the live keys, so the fields of a key's metadata are reused: the create revision holds the
+     * revision of the deletion, and the version holds the revision at which the key had been
+     * created, or 0 if that is unknown.
      */
     public KeyTree tree() {
         return tree;
@@ -94,7 +98,10 @@ public final class Tombstones {
         }
     }
 
-    /** Removes a key's tombstone, and returns its position or {@link Cell#NOWHERE}. */
+    /**
+     * Removes a key's tombstone, and returns the position of the deletion. Returns
+     * {@link Cell#NOWHERE} if the key has no tombstone.
+     */
     long take(byte[] key) {
         PackedCell tombstone = tree.find(key);
         if (tombstone == null) {
@@ -110,8 +117,8 @@ public final class Tombstones {
      * Forgets the tombstones of all deletions up to and including a revision. If that leaves none,
      * their memory is freed at once, and otherwise by {@link #sweep}.
      *
-     * @param count how many tombstones this affects at most, which decides how many the sweep
-     *     examines
+     * @param count an upper bound for the number of tombstones that this call forgets. The sweep
+     *     will examine {@link #SWEEP_RATE} times as many.
      */
     void forgetThrough(long revision, long count) {
         since = Math.max(since, revision);
@@ -124,8 +131,8 @@ public final class Tombstones {
     }
 
     /**
-     * Frees the memory of forgotten tombstones, for as long as the quota of work lasts. Returns
-     * false if the quota ran out before the sweep was done.
+     * Frees the memory of forgotten tombstones. Returns false if it has used up {@code quota}, the
+     * amount of work that it may do in this call, before the sweep was done.
      */
     boolean sweep(Quota quota) {
         while (toSweep > 0 && bytes > 0) {

@@ -38,8 +38,9 @@ final class UnreadableChange extends IOException {
     }
 
     /**
-     * Returns whether the change was left out on purpose, so that the files are not damaged. When
-     * its disk was full, release 1.2.0 kept only those old changes that later ones needed.
+     * Returns whether the change is missing because release 1.2.0 dropped it on purpose. If so, the
+     * failure is no sign of damage to the files. When a node of that release had a full disk, it
+     * deleted its oldest changes, and kept only those that held the old values of later changes.
      */
     boolean isLeftOut() {
         return leftOut;

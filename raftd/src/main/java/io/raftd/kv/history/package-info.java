@@ -11,11 +11,12 @@
  *
  * <p>Each key stores the position of its last change, and each change stores the position of the
  * key's previous one, so the changes of a key form a <i>chain</i>. A deleted key leaves a
- * <i>tombstone</i>, which holds that position in its place.
+ * <i>tombstone</i>, which holds the position of its last change, because the key itself is gone.
  *
- * <p>From feature level 5 on, a change does not repeat its old value if the key's previous change
- * is near. It <i>borrows</i> the value, and the previous change is its <i>lender</i>. Losing a
- * chunk therefore also loses the changes that borrow from it. The <i>allowance</i> is the disk
+ * <p>The <i>feature level</i> is the version of the data formats and commands that all members have
+ * agreed to use. From level 5 on, a change does not repeat its old value if the key's previous
+ * change is near. It <i>borrows</i> the value, and the previous change is its <i>lender</i>. Losing
+ * a chunk therefore also loses the changes that borrow from it. The <i>allowance</i> is the disk
  * space for the changes that readers may ask for. The <i>capacity</i> is the space for those
  * changes and their older lenders together.
  *
@@ -35,14 +36,15 @@
  * only as a lender.
  *
  * <p>Below feature level 4, the history is replicated state: a snapshot contains the changes, and a
- * <i>ledger</i> of their sizes tells all replicas which ones to drop. From the leader's first
- * <i>trim</i> command on, the replicas agree only on the oldest revision. A snapshot then leaves
- * the changes in the files, and records with a <i>mark</i> where they end. A node that loses the
- * files, or lacks disk space, merely has a shorter history than the others.
+ * <i>ledger</i> of their sizes tells all replicas which ones to drop. From level 4 on, the leader
+ * can <i>trim</i> the history: it names the oldest revision to keep in a command. After the first
+ * trim, the replicas agree only on the oldest revision. A snapshot then leaves the changes in the
+ * files, and records with a <i>mark</i> where they end. A node that loses the files, or lacks disk
+ * space, merely has a shorter history than the others.
  *
- * <p>The event loop never touches a file. A reader that needs one gives up its turn with
- * {@link io.raftd.capacity.work.Quota#await}, and tries again when another thread has read the
- * data.
+ * <p>The event loop never touches a file. A reader that needs data from a file ends its current run
+ * on the loop with {@link io.raftd.capacity.work.Quota#await}, and tries again when another thread
+ * has read the data.
  *
  * <pre>
  *   History            which revisions the cluster keeps, and which this node has
