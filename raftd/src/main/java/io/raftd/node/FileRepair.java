@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The node <i>rewrites</i> its hard state (term and vote) and its lost log segments, with the
- *       entries that it still has in memory. Only this step holds up writes.
- *   <li>If older entries are gone, the log now has a <i>gap</i>. If so, or if the snapshot is lost,
- *       the node takes a new snapshot.
+ *       entries that it still has in memory. Writes to the log have to wait only during this step.
+ *   <li>If older entries were only in the lost files, the log now has a <i>gap</i>. If so, or if
+ *       the snapshot is lost, the node takes a new snapshot.
  *   <li>It compacts the log up to the end of the gap.
  * </ol>
  *
@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
  * segment with the entries 900 to 1000, and accepts writes again. The entries 501 to 899 are the
  * gap, so it takes a snapshot at index 1000 or later. From then on, it can restart safely.
  *
- * <p>No snapshot can cover a gap with entries that the node has not applied. The node then
- * <i>abandons</i> its log: it saves what it has applied in a snapshot and stops, so that it can
- * fetch the missing entries from the leader after its next start.
+ * <p>No snapshot can cover a gap with entries that the node has not applied. If the gap has such
+ * entries, the node <i>abandons</i> its log: it saves what it has applied in a snapshot and stops,
+ * so that it can fetch the missing entries from the leader after its next start.
  *
- * <p>If the files are still unusable after the first step, that step is repeated as often as
- * {@link RepairAttempts} allows. The repair counts as <i>stuck</i> once those attempts have to
- * pause, or if the disk is full or snapshots keep failing.
+ * <p>If the files are still unusable after the first step, that step is repeated: three times in
+ * all without a pause, and then with growing pauses ({@link RepairAttempts}). The repair counts as
+ * <i>stuck</i> once those pauses begin, or if the disk is full or snapshots keep failing.
  */
 final class FileRepair {
     private static final int NAMED_FILES = 3;
@@ -75,8 +75,8 @@ final class FileRepair {
     private boolean futile;
 
     /**
-     * Whether the node is stopping, and so the next rewrite must start at once, without the usual
-     * pause after failed attempts.
+     * Whether the node has been told to stop. The next rewrite then starts at once, without the
+     * usual pause after failed attempts.
      */
     private boolean lastChance;
 
@@ -238,8 +238,9 @@ final class FileRepair {
     }
 
     /**
-     * Returns what the node's next start would lack. That is the {@link #status}, except that a
-     * damaged snapshot whose replacement has just failed also counts as a stuck repair.
+     * Returns which files a restart would find lost if the node stopped now. That is the
+     * {@link #status}, except that a damaged snapshot whose replacement has just failed also counts
+     * as a stuck repair.
      */
     LostFiles unsaved() {
         String failure = snapshots.recentFailure();

@@ -23,14 +23,16 @@ public record LostFiles(Stage stage, String text) {
          */
         STUCK,
         /**
-         * The repair needs a snapshot, which fails because some of the recent changes to keys that
-         * it must contain are lost too. Compacting the history of changes solves that. A compaction
-         * is a log entry, so the node must keep accepting entries, unlike when it is
-         * {@link #STUCK}.
+         * The repair needs a new snapshot, but cannot take one. The snapshot must contain the
+         * history of recent changes to keys, and the files of that history are lost too. The
+         * operator can solve that with {@code raftctl kv compact}, which drops the history. That
+         * command is a log entry, so the node keeps accepting entries in this stage, unlike when it
+         * is {@link #STUCK}.
          */
         NEEDS_COMPACTION,
         /**
-         * The data directory or its identity file is gone. The node takes no part in its cluster.
+         * The data directory is gone, or its identity file, which says which node and cluster it
+         * belongs to. The node takes no part in its cluster.
          */
         DIRECTORY,
         /**
@@ -64,9 +66,9 @@ public record LostFiles(Stage stage, String text) {
         default void changed(LostFiles lost) {}
 
         /**
-         * Reports files that another program had put into the log's directory, such as rotated
-         * copies of segments. The node has moved them away, because its next start would refuse
-         * them.
+         * Reports files that another program had put into the log's directory, such as copies of
+         * segment files that logrotate has made. The node has moved them away, because its next
+         * start would fail if it found them there.
          */
         default void setAside(List<String> strays) {}
     }

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves backups straight from the memory of a node that cannot store a snapshot, because it has
- * lost its files. It captures a read-only view of the state, and encodes the parts of a snapshot
- * from that view as clients ask for them. It keeps one such view at a time, for as long as clients
- * read it.
+ * lost its files. It captures a read-only view of the state machine, and encodes the parts of a
+ * snapshot from that view as clients ask for them. It keeps one such view at a time, for as long as
+ * clients read it.
  */
 final class MemoryBackup {
     private final SnapshotStore store;
@@ -49,9 +49,10 @@ final class MemoryBackup {
     }
 
     /**
-     * Stops answering reads from memory until the next {@link #take}, because clients are now
-     * served a snapshot on disk. That snapshot may have the same index as the backup in memory but
-     * different bytes, so a client must not get parts of both.
+     * Makes {@link #read} decline all requests until a client next asks for a backup from memory
+     * ({@link #take}). Call this when a backup is served from a snapshot on disk instead. That
+     * snapshot may have the same index as the backup in memory but different bytes, so a client
+     * must not get parts of both.
      */
     void supersede() {
         superseded = true;

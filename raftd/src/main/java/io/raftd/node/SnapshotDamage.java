@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Tracks damage to a node's newest snapshot file, and the alarm that reports it. The state in the
  * node's memory is still valid, so the node replaces the file with a new snapshot. The alarm stays
  * for an hour after that, because a disk that has damaged one file may damage another. If each new
- * snapshot is damaged too, {@link RepairAttempts} spaces out the next ones.
+ * snapshot is damaged too, the node pauses for longer and longer before it takes the next one
+ * ({@link RepairAttempts}).
  */
 final class SnapshotDamage {
     /** For how long the alarm stays after the snapshot was replaced, in ns. */
@@ -54,16 +55,16 @@ final class SnapshotDamage {
     }
 
     /**
-     * Lets the next replacement begin without a pause. This is for a snapshot that the node needs
-     * in order to start again.
+     * Lets the next replacement begin without a pause. Call this if the node could not restart
+     * without a new snapshot.
      */
     void hurry() {
         hurried = true;
     }
 
     /**
-     * Records that the node has a valid snapshot again. If that replaces a damaged one, the last
-     * hour of the alarm begins.
+     * Records that the node has a valid snapshot again. If that replaces a damaged one, the alarm
+     * stays for another {@link #ALARM_TIME} and then ends.
      */
     void replaced(long now) {
         if (damaged != null) {
