@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Tracks the <i>applicants</i>: the nodes that have recently asked this member for the autopilot's
- * help, for example to be admitted to the cluster. For each of them, it watches for a <i>rival</i>,
+ * Tracks the <i>applicants</i>: the nodes that have recently sent this member an
+ * <i>application</i>, which is a request to change their membership without an operator, for
+ * example to admit them to the cluster. For each applicant, this class watches for a <i>rival</i>,
  * which is another running process with the same node id.
  */
 final class Applicants {
@@ -67,8 +68,8 @@ final class Applicants {
     }
 
     /**
-     * Returns the applicants as of the last {@link #tick}, in the order in which they first
-     * applied.
+     * Returns the applicants as of the last {@link #tick}, in the order in which their first
+     * applications arrived.
      */
     Collection<Applicant> all() {
         return known.values();

@@ -53,8 +53,9 @@ public final class Autopilot {
 
     /**
      * The members with damaged files that this leader permits to set those files aside and fetch
-     * the data again. A member gets that permission once its repair is counted in a committed
-     * configuration.
+     * the data again. The leader first commits a configuration that raises the member's count of
+     * repairs, and only then gives the permission. That commit proves that the cluster works
+     * without the member.
      */
     private final Set<ReplicaId> mayRebuild = new HashSet<>();
 
@@ -172,7 +173,7 @@ public final class Autopilot {
                 connected, raft.configuration(), replica -> leads() && leadership.isFit(replica));
         follow();
         // The permission to rebuild ends when this node stops leading, when the member connects
-        // again with its new log, or when it stops applying.
+        // again with its new log, or when the member stops sending applications.
         mayRebuild.removeIf(replica -> !leads()
                 || connected.stream().anyMatch(m -> m.replica().equals(replica))
                 || applicants.all().stream().noneMatch(a -> a.node().replica().equals(replica)));
@@ -195,9 +196,9 @@ public final class Autopilot {
             applicants.add(own);
         }
         if (leads()) {
-            // Call the members that are not connected. A node with damaged files, or an initial
-            // member whose disk was wiped, may know no address of the cluster, and learns one from
-            // this call.
+            // Send this node's application to the members that are not connected. A node with
+            // damaged files, or an initial member whose disk was wiped, may know no address of the
+            // cluster, and learns one from this message.
             discovery.send(
                     own,
                     c.members().stream()
@@ -218,10 +219,10 @@ public final class Autopilot {
     }
 
     /**
-     * Connects to members that apply from another address than the configuration has, once no other
-     * process with their node id has been seen for {@link Rules#SILENCE_MS}. Every member does this
-     * by itself, so that a cluster whose nodes have all moved can elect a leader, which then stores
-     * the new addresses.
+     * Connects to the new address of each member whose application gives another address than the
+     * configuration has. It does so once no other process with that member's node id has been seen
+     * for {@link Rules#SILENCE_MS}. Every member does this by itself, so that a cluster whose nodes
+     * have all moved can elect a leader, which then stores the new addresses.
      */
     private void follow() {
         Set<Member> moved = new LinkedHashSet<>();

@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the members of a node's cluster, and sends them the node's {@link Application}, in which it
- * asks for the autopilot's help, for example to be admitted. A member answers with a
- * {@link Referral}, which lists further addresses and says what has become of the application.
+ * asks the leader to change its membership without an operator, for example to admit it. A member
+ * answers with a {@link Referral}, which lists further addresses and says what has become of the
+ * application.
  *
  * <p>The search starts from the addresses on the command line. It adds the addresses that referrals
- * list, and those from which members call this node. Learned addresses and referrals are forgotten
- * after a few seconds unless they are repeated.
+ * list, and those of members that send their own applications to this node. Learned addresses and
+ * referrals are forgotten after a few seconds unless they are repeated.
  */
 public final class Discovery {
     static final long TICK_MS = 500;
@@ -71,9 +72,9 @@ public final class Discovery {
     }
 
     /**
-     * Returns true at most once per {@link #TICK_MS}, and then also ages the learned addresses and
-     * referrals. On true, the caller should send its applications again if it still needs help.
-     * {@code now} is in ns.
+     * Returns true at most once per {@link #TICK_MS}, and then also forgets the learned addresses
+     * and referrals that have not been repeated for a few seconds. On true, the caller should send
+     * its applications again if it still needs help. {@code now} is in ns.
      */
     public boolean tick(long now) {
         if (now - tickAt < 0) {
@@ -105,8 +106,8 @@ public final class Discovery {
 
     /**
      * Returns this node's application. It lists the members whose referrals have arrived, which
-     * proves to them that they can reach this node. If members of more than one cluster answer, the
-     * list is left empty, so that none of those clusters admits the node.
+     * proves to those members that their messages reach this node. If members of more than one
+     * cluster answer, the list is left empty, so that none of those clusters admits the node.
      */
     Application application(@Nullable UUID cluster, Condition condition) {
         List<ReplicaId> heard = clusters().size() > 1

@@ -9,8 +9,9 @@ import io.raftd.raft.model.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions of the local node that the autopilot uses to change the cluster's members while
- * that node is the leader.
+ * What the autopilot needs from the local node while that node is the leader. The autopilot changes
+ * the cluster's members without an operator, and checks and submits its changes through this
+ * interface.
  */
 public interface Leadership {
     /**
@@ -32,8 +33,9 @@ public interface Leadership {
     Capacity capacity();
 
     /**
-     * Returns the highest feature level that the autopilot may use: the cluster's current level, or
-     * a higher one that the leader may raise it to without an operator.
+     * Returns the highest feature level (version of the data formats and commands) that the
+     * autopilot may use: the cluster's current level, or a higher one that the leader may raise it
+     * to without an operator.
      */
     int usableLevel();
 

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * A map that forgets an entry once {@link #tick} has been called more than {@link #TICKS} times
- * since the entry was last put, which takes about three seconds. It keeps the order in which the
- * keys first arrived, and ignores new keys while it is full.
+ * since the entry was last put, which takes about three seconds at the usual two ticks a second. It
+ * keeps the order in which the keys first arrived, and ignores new keys while it is full.
  */
 final class Recent<K, V> {
     private static final int TICKS = 6;

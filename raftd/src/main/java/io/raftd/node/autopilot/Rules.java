@@ -22,19 +22,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the leader does next for an <i>applicant</i>, a node that asks for the autopilot's
- * help. The leader may admit the node as a learner, make it a voter, store its new address, or let
- * it rebuild its damaged files. Each resulting change must still pass the same safety checks as an
- * operator's request. A member that is merely down sends no application, so these rules never
- * remove it for that.
+ * Decides what the leader does next for an <i>applicant</i>, a node that keeps sending the leader
+ * an <i>application</i> to have its membership changed without an operator. The leader may admit
+ * the node as a learner, make it a voter, store its new address, or let it rebuild its damaged
+ * files. Each resulting change must still pass the same safety checks as an operator's request. A
+ * member that is merely down sends no application, so these rules never remove a member just
+ * because it is down.
  *
  * <p>A <i>rival</i> is another running process with the applicant's node id. The methods that test
  * one precondition return null if it holds, and otherwise a task that says why the step must wait.
  *
  * @param configuration a committed configuration that is not joint
- * @param nowMs the cluster time
+ * @param nowMs the time on the replicated clock that all members share (the cluster time)
  * @param connected the leader and the peers that it is connected to
- * @param claimed whether another cluster counts the leader as its member
+ * @param claimed whether another cluster counts the leader as its member, or the leader is a copy
+ *     of a node that runs elsewhere
  */
 record Rules(
         ReplicaId leader,
@@ -44,8 +46,8 @@ record Rules(
         List<Member> connected,
         boolean claimed) {
     /**
-     * For how long no rival may have been seen before an applicant takes over a member's place or
-     * changes its address.
+     * Before an applicant takes over a member's place or changes its address, no rival may have
+     * been seen for this long.
      */
     static final long SILENCE_MS = 10_000;
 
@@ -53,8 +55,8 @@ record Rules(
     static final long STEADY_MS = 10_000;
 
     /**
-     * Returns the next step for an applicant, which may have to wait or be blocked. Returns null if
-     * there is nothing to do for it.
+     * Returns the next step for an applicant, even if that step cannot be taken yet. Returns null
+     * if there is nothing to do for it.
      */
     @Nullable
     Task next(Applicant applicant) {
@@ -65,8 +67,9 @@ record Rules(
                     ? admit(applicant)
                     : null;
         }
-        // A node may apply from another address while it has a leader and still answers at its
-        // stored address. It has not moved then, but merely has two addresses.
+        // A member may give another address in its application, although it has a leader and still
+        // answers at the address in the configuration. It has not moved then, but merely has two
+        // addresses.
         boolean hasAlias = condition == Condition.LED && member.equals(applicant.rival());
         if (!member.equals(applicant.node()) && !hasAlias) {
             return move(applicant, member);
@@ -175,7 +178,7 @@ record Rules(
      * Keeps a second cluster from growing by accident. If an initial member loses its disk and
      * restarts, it may create a new cluster of one, while its old cluster still exists. So a leader
      * admits nobody while another cluster claims it as a member. A leader that is the only member
-     * also waits for {@link #SILENCE_MS}, to give the old cluster time to call.
+     * also waits for {@link #SILENCE_MS}, to give the old cluster time to contact it.
      */
     private @Nullable Task secondCluster(Task task, Applicant applicant) {
         if (claimed) {

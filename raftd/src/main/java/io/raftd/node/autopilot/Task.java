@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The autopilot's next step for one node, such as adding it as a learner, and whether that step can
- * be taken now.
+ * be taken now. The autopilot is the feature with which the leader changes the members without an
+ * operator.
  *
  * @param reason why the leader takes the step, or why it does not yet. The text contains no
  *     countdown, so it stays the same while the task waits.

@@ -15,11 +15,11 @@
  * submits one change at a time, with the same safety checks as for an operator's request. Whatever
  * the next leader must know, such as which learners are staging, is stored in the configuration.
  *
- * <p>For example, voter n3 loses its disk and restarts with an empty data directory. It applies to
- * n1 and n2. The leader n1 waits until the old n3 has not been connected to any member for 10 s,
- * and adds the new n3 as a staging learner. Once that learner has caught up, n1 replaces the old
- * voter with it. If the old n3 were still running somewhere, it would be a rival, and the task
- * would stay blocked.
+ * <p>For example, voter n3 loses its disk and restarts with an empty data directory. It sends its
+ * application to n1 and n2. The leader n1 waits until the old n3 has not been connected to any
+ * member for 10 s, and adds the new n3 as a staging learner. Once that learner has caught up, n1
+ * replaces the old voter with it. If the old n3 were still running somewhere, it would be a rival,
+ * and the task would stay blocked.
  *
  * <p>Time is counted in <i>ticks</i> of 500 ms. A pause of this process counts as one tick however
  * long it lasts, so it is not mistaken for the silence of another process.
