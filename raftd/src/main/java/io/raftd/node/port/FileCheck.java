@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param losses for each lost file that has not been rewritten yet, its name and what has happened
  *     to it
  * @param lostSnapshot the newest snapshot if its file is lost, otherwise null
- * @param strays files of other programs, such as rotated copies of segments, that the check has
- *     moved out of the log's directory, because a start would refuse them
+ * @param strays files of other programs, such as copies of segment files that logrotate has made,
+ *     that the check has moved out of the log's directory, because the node's next start would fail
+ *     if it found them there
  */
 public record FileCheck(
         Verdict verdict,
@@ -36,14 +37,16 @@ public record FileCheck(
          */
         NEEDS_SNAPSHOT,
         /**
-         * The log, the hard state (term and vote) or the identity file is lost or unreadable.
+         * The log or the hard state (term and vote) is lost. Or the identity file, which says which
+         * node and cluster the directory belongs to, is still there but is damaged or unreadable.
          * Nothing can be read or stored until {@link StorageRepair#rewrite} has rewritten it from
          * memory.
          */
         NEEDS_REWRITE,
         /**
-         * The data directory or its identity file is gone. The node must write nothing to that
-         * path, because it cannot know who else uses it now.
+         * The data directory is gone, or its identity file was deleted or replaced, or is still
+         * unreadable after it was rewritten. The node must write nothing to that path, because it
+         * cannot know who else uses it now.
          */
         DIRECTORY_LOST,
         /**
