@@ -30,12 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the data directory of a running member for files that another program has deleted,
- * replaced or truncated, or that the disk has damaged. On request, it rewrites the identity file,
- * the log and the hard state (term and vote) from memory.
+ * replaced or truncated, or that the disk has damaged. On request, it rewrites three things from
+ * memory: the log, the hard state (term and vote), and the <i>identity file</i>, which says which
+ * node and cluster the directory belongs to.
  *
  * <p>If the directory itself or its identity file is gone, the node cannot know who else uses that
- * path. The guard then <i>fences</i> the directory: all changes of files are refused until a check
- * finds it again.
+ * path. The guard then <i>fences</i> the directory: every attempt to change a file is refused,
+ * until a later check finds the directory and its identity file in place again.
  */
 final class DirectoryGuard {
     /**
@@ -51,9 +52,10 @@ final class DirectoryGuard {
     private final KnownFile root;
 
     /**
-     * The segment files that the log had before it was rewritten. The rewritten log may have a gap
-     * before its first entry, so those that it no longer uses are deleted only once a snapshot
-     * covers that gap.
+     * The segment files that the log had before it was rewritten. Those that the rewritten log no
+     * longer uses are not deleted at once, because they may have the only copy of entries between
+     * the snapshot and the log's new start. They are deleted once a new snapshot covers those
+     * entries.
      */
     private final Set<String> stranded = new HashSet<>();
 
@@ -65,7 +67,7 @@ final class DirectoryGuard {
 
     /**
      * Creates a guard. {@code files} and {@code disk} give access to the same directory: the first
-     * throws IOExceptions, and the second turns them into {@link StorageFailure}s.
+     * throws IOExceptions, and the second throws unchecked {@link StorageFailure}s instead.
      */
     DirectoryGuard(
             DataFiles files,
@@ -118,7 +120,8 @@ final class DirectoryGuard {
 
     /**
      * Checks the directory itself and its identity file. Returns what is wrong, or null if both are
-     * intact. It fences the directory if either is gone, and lifts the fence otherwise.
+     * intact. It fences the directory if either is gone, or if the identity file is unreadable even
+     * after a rewrite. Otherwise it lifts the fence.
      */
     private @Nullable FileCheck checkDirectory() {
         DataFiles.Stat found = disk.stat(ROOT);
@@ -217,6 +220,9 @@ final class DirectoryGuard {
      * Rewrites the identity file if it is damaged, and otherwise the lost parts of the hard state
      * and the log. Returns the index from which the log is intact, or 0 if the disk is full. This
      * implements {@link io.raftd.node.port.StorageRepair#rewrite}.
+     *
+     * @param tail the newest durable entries, which the node has in memory
+     * @param neededFrom the first entry that the node has yet to apply
      */
     long rewrite(HardStateFile hardState, SegmentedLog log, LogTail tail, long neededFrom) {
         if (identityDamaged) {
