@@ -13,9 +13,10 @@ import java.util.regex.Pattern;
 
 /**
  * Reads an <i>excerpt</i>: a file with selected pieces of the history of changes, all from before
- * the position (byte offset) {@code end}. Only release 1.2.0 wrote excerpts. When its disk was
- * full, it deleted the oldest history, and kept just the pieces to which later changes refer for
- * their old values. Sizes are in bytes:
+ * the position (byte offset) {@code end}. Only release 1.2.0 wrote excerpts. When a node of that
+ * release had a full disk, it deleted its oldest history, and kept just the changes that held the
+ * old values of later changes. (A stored change may leave out the key's old value, and refer to the
+ * key's previous change for it.) Sizes are in bytes:
  *
  * <pre>
  *   excerpt = count(4) entry... bytes
@@ -85,7 +86,8 @@ record ExcerptFile(long end) {
 
     /**
      * Fills the whole buffer with the history from a position on. Bytes that no piece covers are
-     * set to the pattern {@link HistoryFiles#LEFT_OUT}.
+     * set to the pattern {@link HistoryFiles#LEFT_OUT}, by which a reader recognizes that they were
+     * dropped on purpose and are not damaged.
      */
     private void fill(DataFiles files, long position, ByteBuffer into) throws IOException {
         int beyond = 0;

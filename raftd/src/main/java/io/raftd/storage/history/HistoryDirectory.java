@@ -34,14 +34,19 @@ import java.util.regex.Pattern;
  *                                   the file is empty, or holds the index of that history
  * </pre>
  *
- * <p>Each call opens the files that it needs and closes them again, so no thread keeps a deleted
- * file's space in use.
+ * <p>An <i>index</i> is a summary of the history that spares a starting node a scan of the files.
+ * An <i>excerpt</i> has selected pieces of the oldest history: a node of release 1.2.0 deleted the
+ * rest when its disk was full.
+ *
+ * <p>Each call opens the files that it needs and closes them again, so that the disk space of a
+ * deleted file is never held by an open handle.
  */
 public final class HistoryDirectory implements HistoryFiles {
     /**
-     * How many of the newest bytes of its history a leader sends along with a snapshot, at most.
-     * More would delay the follower's catch-up. The oldest 32 MiB of them may serve only to supply
-     * the old values of later changes.
+     * The most history that a leader sends along with a snapshot, in bytes from the history's end.
+     * More would delay the follower's catch-up. A stored change may leave out its old value, and
+     * refer to a change up to 32 MiB earlier for it. So the follower may be able to use the oldest
+     * 32 MiB only as a source of such values.
      */
     public static final int TAIL_BYTES = 96 << 20;
 
@@ -136,8 +141,9 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Makes all writes go through the Raft log's account of the free disk space, so that the
-     * history never takes space that the log needs. Call this before the first write.
+     * Makes the history write through {@code log}, the object with which the Raft log keeps track
+     * of the free disk space. It refuses a write of the history that would take space which the
+     * Raft log needs. Call this before the first write.
      */
     public void yieldTo(DiskRoom log) {
         room = log;
@@ -333,8 +339,9 @@ public final class HistoryDirectory implements HistoryFiles {
     /**
      * {@inheritDoc}
      *
-     * <p>The file in which the marked history ends is not truncated. Its later bytes stay until the
-     * node applies the log again and overwrites them, and nothing reads them meanwhile.
+     * <p>The file that contains the mark's position is not truncated. Its bytes after that position
+     * stay until the node applies the log again and overwrites them, and nothing reads them
+     * meanwhile.
      */
     @Override
     public Extent rewind(long index) throws IOException {
@@ -344,9 +351,10 @@ public final class HistoryDirectory implements HistoryFiles {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
             deleteMarks(marked -> marked != index);
-            // Delete the files after the mark, and also those far before it. If the marked history
-            // came from the leader, the latter are this node's previous history, and would look
-            // like the start of the new one, followed by a hole.
+            // Delete the files after the mark, and also those far before it. A history that came
+            // from the leader is stored at positions far beyond this node's own. If the mark
+            // belongs to such a history, the files far before it are the node's previous history.
+            // They would look like the start of the new one, followed by a hole.
             deleteFiles(start -> start >= end || start < end - GAP);
             excerpt = ExcerptFile.last(files, end - GAP, end);
             deleteExcerpts(other -> other != excerpt.end());
@@ -389,9 +397,9 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Returns how many bytes of changes can be kept within a limit on disk space. That is one file
-     * less, because the oldest file stays until its last change is dropped, but at least half of
-     * the limit.
+     * Returns how many bytes of changes can be kept within a limit on disk space. That is the limit
+     * less the size of one file, because the oldest file stays until its last change is dropped.
+     * But it is at least half of the limit.
      */
     private long usable(long limit) {
         return Math.max(limit / 2, limit - fileBytes);
@@ -431,8 +439,8 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Returns about how many bytes of the history go along with the snapshot at a log index. It
-     * implements {@link io.raftd.node.port.SnapshotStore#historyBytes}.
+     * Returns about how many bytes of the history a leader sends to a follower along with the
+     * snapshot at a log index. It implements {@link io.raftd.node.port.SnapshotStore#historyBytes}.
      */
     public long tailBytes(long index) throws IOException {
         try (DataFiles files = directory.forAnotherThread()) {
@@ -442,10 +450,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Reads the next part of the history that goes along with the snapshot at a log index. Parts
-     * are sent newest first, so this one ends {@code back} bytes before the snapshot's mark. It has
-     * at most {@code maxBytes}, all from one file, and is empty if nothing is left to send. This
-     * implements {@link io.raftd.node.port.SnapshotStore#readHistory}.
+     * Reads the next part of the history that a leader sends along with the snapshot at a log
+     * index. Parts are sent newest first, so this one ends {@code back} bytes before the snapshot's
+     * mark. It has at most {@code maxBytes}, all from one file, and is empty if nothing is left to
+     * send. This implements {@link io.raftd.node.port.SnapshotStore#readHistory}.
      */
     public byte[] send(long index, long back, int maxBytes) throws IOException {
         long end = endOf(index) - back;

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryReceiver {
     /**
      * The least distance in bytes between the end of this node's own history and a received one.
-     * The received history ends about twice this distance after the node's own, so the two never
-     * overlap.
+     * The end of a received history is placed about twice this distance after the end of the node's
+     * own. The received history then grows backwards and the node's own forwards, but neither by
+     * nearly enough to meet the other.
      */
     static final long GAP = 1L << 38;
 
@@ -40,8 +41,8 @@ public final class HistoryReceiver {
      * implements {@link io.raftd.node.port.SnapshotStore#stageHistory}.
      *
      * <p>Returns false if the sender should stop, for example because the disk has no space, or
-     * because the total would exceed {@link HistoryDirectory#TAIL_BYTES}. A leader of release 1.1.0
-     * offers more than that.
+     * because the total would exceed {@link HistoryDirectory#TAIL_BYTES}, the most history that is
+     * accepted with a snapshot. A leader of release 1.1.0 tries to send more than that.
      */
     public boolean receive(long index, long back, byte[] bytes) {
         try {
