@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * While the mark exists, a start accepts two things:
  *
  * <ul>
- *   <li>A gap between two segments that the newest snapshot covers. Nothing is lost, so the log
- *       begins after the gap.
- *   <li>A segment whose first index lies within the segment before it. The older segment then
- *       counts only up to that index.
+ *   <li>A gap between two segments, if the newest snapshot covers the missing entries. Nothing is
+ *       lost then, and the log is taken to begin after the gap.
+ *   <li>A segment whose first index lies within the segment before it. The older segment's entries
+ *       from that index on are then ignored.
  * </ul>
  */
 public record CoveredGap(FailStopFiles disk, LogStart start) {
@@ -25,7 +25,8 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
 
     /**
      * Creates the mark, unless the disk is full. A repair calls this as early as it can, but never
-     * while the newest entries of the log are missing from the disk.
+     * while the newest entries of the log are missing from the disk: the mark makes a start more
+     * tolerant, and that loss must not go unnoticed.
      */
     public static void expect(FailStopFiles disk) {
         if (disk.tryCreate(MARK)) {
@@ -88,8 +89,8 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
 
     /**
      * Runs a test that reads a segment, and returns false if the read fails. An unreadable segment
-     * may be the very reason for the repair, so it is treated like a damaged one and does not stop
-     * the start.
+     * may be the very reason for the repair, so the failure does not stop the start. The segment
+     * just fails the test, as an invalid one would.
      */
     private static boolean isReadableAnd(BooleanSupplier test) {
         try {

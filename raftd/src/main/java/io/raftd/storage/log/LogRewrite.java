@@ -17,16 +17,19 @@ import java.util.List;
  * replaced, truncated or damaged. It writes new segments with the entries that the node has in
  * memory, and with older ones if it can still read them.
  *
- * <p>Each lost segment gets a new one that ends at the same index, newest first. So if the node
- * crashes after the first new segment is in place, its next start never finds a log that merely
- * looks shorter. It finds all entries, or a gap that shows the loss. A new segment that begins at
- * the same index as the lost one replaces its file. Otherwise the lost file stays, because a start
- * may be able to read the older entries that only this file has (see {@link CoveredGap}).
+ * <p>Each lost segment is replaced by a new one that ends at the same index, and the newest is
+ * replaced first. So if the node crashes after the first new segment is in place, its next start
+ * never finds a log that merely looks shorter. It finds all entries, or a gap that shows the loss.
+ * A new segment that begins at the same index as the lost one replaces its file. Otherwise the lost
+ * file stays, because a start may be able to read the older entries that only this file has. The
+ * two segments then overlap, which a start accepts while the marker file of a repair exists
+ * ({@link CoveredGap}).
  *
  * <p>A new leader may have replaced the end of the log in memory, while the disk still has the old
- * entries. The repair then also deletes the segments that hold only such outdated entries. It does
- * that first if it can, because a new segment that ends earlier than the lost one would leave a gap
- * before them.
+ * entries. The repair then also deletes the segments that hold only such outdated entries. It
+ * deletes them before it writes anything, if that is safe. The new segment leaves the outdated
+ * entries out, and so may end earlier than the lost one. After a crash, a start would otherwise
+ * find a gap between it and those later segments.
  *
  * @param segments the log's own list of segments. Each new segment is added as soon as its file has
  *     its final name.
@@ -36,8 +39,9 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     private static final int COPY_BYTES = 256 << 10;
 
     /**
-     * Replaces the lost segments, and removes all segments before the last remaining gap from the
-     * list. Returns false if the disk is full.
+     * Replaces the lost segments, and returns true. If the log still has a gap afterwards, because
+     * some entries could not be restored, the segments before the last gap are removed from
+     * {@code segments}. Returns false if the disk is full.
      *
      * @param neededFrom the first entry that the node has yet to apply. If it is not in memory, the
      *     repair tries to read it from the old files.
@@ -51,8 +55,8 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
         DataFiles.Stat newest = disk.stat(newest().file());
         if (newest != null && newest.size() >= newest().tail()) {
             // The newest file still has its full length, so a start might accept the log as it is.
-            // Create the file that tells a start about this repair now, so that it also accepts the
-            // log once a new segment overlaps an old one.
+            // A new segment that overlaps an old one must not change that. So create the marker
+            // file now, which makes a start accept such an overlap.
             CoveredGap.expect(disk);
         }
         if (log.firstIndex() <= neededFrom && neededFrom < tail.firstIndex()) {
@@ -118,10 +122,11 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     }
 
     /**
-     * Returns whether it is safe to delete the segments after this one before it is rewritten. It
-     * is not safe if its file is missing, truncated or garbled: after a crash, a start would take
-     * that for the end of a shorter log, and not notice the lost entries. A file that gives read
-     * errors is safe, because a start fails on it.
+     * Returns whether it is safe to delete the segments after the one at {@code position} in the
+     * list, before that one has been rewritten. It is not safe if that segment's file is missing,
+     * truncated or garbled: after a crash, a start would take that for the end of a shorter log,
+     * and not notice the lost entries. If the file gives read errors, the deletion is safe, because
+     * a start would fail on that file.
      */
     private boolean canEndTheLog(int position) {
         Segment segment = segments.get(position);
@@ -193,17 +198,18 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
 
     /**
      * Writes the entries from index {@code start} up to but excluding {@code end} as a new segment.
-     * If the lost segment at {@code position} in the list also begins at {@code start}, the new one
-     * replaces it, and otherwise it is inserted after it. Returns false if the disk is full.
+     * If the lost segment at {@code position} in the list also begins at {@code start}, the new
+     * segment replaces it. Otherwise the new segment is inserted after the lost one. Returns false
+     * if the disk is full.
      */
     private boolean replace(int position, long start, long end) {
         LogTail rest = tail.from(Math.max(start, tail.firstIndex()));
         Slot place = start < rest.firstIndex()
                 ? log.place(start)
                 : new Slot(start, 0, rest.previousCrc(), rest.previousTerm());
-        // The header says whether the log was reset, that is, emptied on purpose. Set that if the
-        // log has no entries at all, because a start expects any other log that begins at index 1
-        // to have the cluster's first entry.
+        // The header has a flag which says that the log was emptied on purpose. Set it if the log
+        // has no entries at all. Without the flag, a start would expect a log that begins at index
+        // 1 to have the cluster's first entry, and would take its absence for damage.
         SegmentHeader header = log.header(place, tail.nextIndex() == 1);
         String temporary = header.file() + SegmentedLog.TEMP_SUFFIX;
         if (!disk.tryCreate(temporary)) {

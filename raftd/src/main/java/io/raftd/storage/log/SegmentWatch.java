@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * truncated it, or the disk has damaged it.
  *
  * <p>The file's size does not reveal a truncation of the segment that is being written, because the
- * next write extends the file again and leaves a hole of zeros. But a truncation that destroys any
- * data also destroys the last nonzero bytes of the write before it. So each write records those
- * bytes as a <i>sample</i>, and the next check reads all samples back.
+ * next write extends the file again and leaves a hole of zeros. But if a truncation destroys any
+ * data, it also destroys the last nonzero bytes of the most recent write. So the last nonzero bytes
+ * of each write are remembered as a <i>sample</i>, and the next {@link #check} reads all samples
+ * back from the file.
  */
 final class SegmentWatch {
     private static final int SAMPLE_BYTES = 8;
@@ -81,7 +82,7 @@ final class SegmentWatch {
      * has the result.
      *
      * @param growing whether more writes may follow. The last sample is then kept for the next
-     *     check, to reveal a truncation before the next write.
+     *     check, so that it reveals a truncation between this check and the next write.
      */
     void check(long bytes, boolean growing) {
         loss = loss == null ? file.loss(disk, bytes) : loss;
