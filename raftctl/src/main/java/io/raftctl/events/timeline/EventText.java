@@ -83,13 +83,13 @@ public final class EventText {
                                 : " at index " + field(e, "index"));
             case STORAGE_FAULT -> field(e, e.message() == null ? "kind" : "message");
             case STORAGE_RECOVERED ->
-                "stalled".equals(e.storageFault())
-                        ? "the disk answers again"
-                        : "snapshot".equals(e.storageFault())
-                                ? "snapshots succeed again"
-                                : "files_lost".equals(e.storageFault())
-                                        ? "the data directory is complete again"
-                                        : "the disk has space again";
+                switch (String.valueOf(e.storageFault())) {
+                    case "stalled" -> "the disk answers again";
+                    case "snapshot" -> "snapshots succeed again";
+                    case "snapshot_deletion" -> "the old snapshots are deleted";
+                    case "files_lost" -> "the data directory is complete again";
+                    default -> "the disk has space again";
+                };
             case RESTORED ->
                 (field(e, "scope").equals("all") ? "all keys" : "a prefix")
                         + optional(" as of index ", e, "backupIndex");
