@@ -180,9 +180,13 @@ final class StoryCheck {
         boolean slow = areClocksSteady()
                 ? downtime.wasSlow(time(told, "time"), time(told, "endTime"))
                 : downtime.wasSlow(0, Long.MAX_VALUE - 1);
-        boolean stall = factors(told, "began")
-                .allMatch(factor ->
-                        Set.of("behind", "disk_stalled", "silent").contains(text(factor, "kind")));
+        Set<String> kinds = factors(told, "began")
+                .map(factor -> text(factor, "kind"))
+                .collect(Collectors.toCollection(HashSet::new));
+        // A full disk can leave a slow voter as the one that every commit has to wait for.
+        boolean stall = kinds.removeAll(Set.of("behind", "disk_stalled", "silent"))
+                ? Set.of("disk_full").containsAll(kinds)
+                : kinds.isEmpty();
         if (!truth.judges(Check.TOLD_OUTAGE_IS_TRUE, !slow || !stall)) {
             return;
         }
