@@ -11,8 +11,9 @@ package io.raftd;
  */
 final class StopLimit {
     /**
-     * How long the caller waits before each call of {@link #waitsOn}. It is half a second short of
-     * the five seconds, to leave time for the exit itself.
+     * How long the stopping node waits for its disk before each call of {@link #waitsOn}. It is
+     * half a second less than the five seconds within which the process must normally exit, to
+     * leave time for the exit itself.
      */
     static final long STEP_MS = 4500;
 
@@ -23,19 +24,21 @@ final class StopLimit {
     private long progressAtMs;
 
     /**
-     * Starts the wait. {@code bytes} is the current value of a counter that grows whenever the
-     * repair makes progress.
+     * Creates the limit for a wait that begins now. {@code bytes} is the current value of a counter
+     * of bytes that grows whenever a repair makes progress.
      */
     StopLimit(long bytes) {
         this.bytes = bytes;
     }
 
     /**
-     * Returns whether to wait for another {@link #STEP_MS}. That is so while a repair is in
-     * progress, has not stalled, and has not reached the overall limit.
+     * Returns whether the node should wait for another {@link #STEP_MS}. It should if a repair is
+     * running, the repair has made progress within the last {@link #STALL_MS}, and less than
+     * {@link #LONGEST_MS} have passed since the signal.
      *
      * @param elapsedMs the time since the signal
-     * @param bytesNow the current value of the counter of progress
+     * @param bytesNow the current value of the counter whose first value the constructor got. If it
+     *     has changed since the last call, the repair has made progress.
      */
     boolean waitsOn(long elapsedMs, boolean repairing, long bytesNow) {
         if (bytesNow != bytes) {
