@@ -4,13 +4,14 @@ package io.raftd.capacity;
  * Divides a node's heap into <i>shares</i>, one for each use. The shares add up to the heap, so all
  * of them can be full at once.
  *
- * <p>The <i>store</i> has the largest share. It holds the <i>state</i> (all keys, values, leases
- * and sessions) and <i>old data</i>: what has been overwritten or deleted, but is still needed by a
- * snapshot or a read in progress.
+ * <p>The key-value <i>store</i> has the largest share. It holds the <i>state</i> (all keys, values,
+ * leases and sessions) and <i>old data</i>: what has been overwritten or deleted, but is still
+ * needed by a snapshot or a read in progress.
  *
- * <p>Only a restore from a backup makes the store outgrow its share, because it holds the old and
- * the new keys at once. The shares for connections, requests, unsent answers and the sorting of
- * results then shrink by the amount that the store needs in addition.
+ * <p>During a restore from a backup, the store holds the old and the restored keys at once, and so
+ * may need more than its usual share. Whenever {@code stored} exceeds the state's limit
+ * ({@link #state}), the shares for connections, requests, unsent answers and the sorting of results
+ * shrink to make up the difference.
  *
  * @param heap the size of the heap in bytes. The JVM allows the same amount of direct memory in
  *     addition.
@@ -40,7 +41,7 @@ public record MemoryPlan(long heap, long stored) {
 
     private static final int TLS_CONNECTION_BYTES = 12 << 10;
 
-    /** The limit of client connections, however large the heap is. */
+    /** The highest number of client connections that a node accepts, however large its heap is. */
     public static final int MAX_CLIENTS = 10_000;
 
     public MemoryPlan(long heap) {
@@ -52,25 +53,26 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the share that covers overhead: the program's own objects, the unused space in the
-     * pages (nodes) of the store's tree of keys, and the free space that the garbage collector
-     * needs.
+     * Returns the share that covers overhead. That is the program's own objects, the unused space
+     * in the nodes of the tree in which the store keeps its keys, and the free space that the
+     * garbage collector needs.
      */
     public long runtime() {
         return 10 * MIB + heap / 16;
     }
 
     /**
-     * Returns the limit for the size of the state. It is both the default and the highest value of
-     * {@code --max-state}.
+     * Returns how many bytes the state may take with this heap. That is both the default and the
+     * highest allowed value of the option {@code --max-state}.
      */
     public long state() {
         return Math.max(heap / 16, (heap - SET_ASIDE) / 8 * 3);
     }
 
     /**
-     * Returns the size beyond which a state cannot fit into the heap, even with no clients and no
-     * old data.
+     * Returns the size in bytes above which a state certainly does not fit into the heap, even if
+     * the node serves no clients and keeps no old data. It is much higher than {@link #state}, the
+     * limit in normal operation.
      */
     public long ceiling() {
         return Math.max(state() / 4 * 9, heap - runtime() - log());
@@ -98,9 +100,10 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the size of each of the three buffers for the history of changes to keys. They hold
-     * the newest changes, the changes that were read back from disk, and the batches of events that
-     * watchers of the same keys share.
+     * Returns the size of each of the three buffers for the history of changes to keys. The first
+     * buffer holds the newest changes, and the second caches changes that were read back from disk.
+     * The third caches events that are ready to be sent, so that watchers of the same keys can
+     * share them.
      */
     public long historyBuffer() {
         return Math.min(4 * MIB, heap / 128);
@@ -123,9 +126,9 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the share for unanswered requests and open streams (calls that go on sending
-     * answers). It is at most 256 MiB even in a large heap, because accepting more requests would
-     * only make them wait longer.
+     * Returns the share for unanswered requests and open streams. A stream is a call that keeps
+     * sending answers, such as a watch. The share is at most 256 MiB even in a large heap, because
+     * accepting more requests would only make them wait longer.
      */
     public long requests() {
         return granted(wantedRequests());
@@ -163,8 +166,9 @@ public record MemoryPlan(long heap, long stored) {
         double all = (double)
                 (wantedConnections() + wantedRequests() + 2 * wantedAnswers() + wantedSorts());
         long left = shared() - Math.max(state(), stored) - leastOldData();
-        // Leave the clients a minimum even if the state has taken everything. Otherwise a node with
-        // too much data could not accept the request that deletes some of it.
+        // Leave the clients a minimum of heap, even if the state is so large that nothing is left
+        // for them. Otherwise a node with too much data could not accept the request that deletes
+        // some of the data.
         return (long) (wanted * Math.min(1, Math.max(left, Math.max(heap / 64, 3 * MIB)) / all));
     }
 
@@ -185,8 +189,8 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns how many bytes of old data the store may always keep, even if the state fills its
-     * share.
+     * Returns how many bytes of old data the store may always keep, even if the state has reached
+     * its size limit.
      */
     public long leastOldData() {
         return heap / 64;
@@ -208,15 +212,19 @@ public record MemoryPlan(long heap, long stored) {
         return Math.max(17 * MIB, Math.min(256 * MIB, heap / 4));
     }
 
-    /** Returns the smallest heap whose {@link #state} has the given size. */
+    /**
+     * Returns about the smallest heap, in bytes, for which {@link #state} allows a state of
+     * {@code stateBytes}.
+     */
     public static long heapFor(long stateBytes) {
         return stateBytes / 3 * 8 + SET_ASIDE;
     }
 
     /**
-     * Returns the environment setting that gives a node enough heap for a state of this size. It
-     * asks for about a thirtieth more than {@link #heapFor}, because some garbage collectors keep
-     * that part of -Xmx to themselves.
+     * Returns the assignment of an environment variable, such as {@code RAFTD_JAVA_OPTS=-Xmx1024m},
+     * that gives a node enough heap for a state of {@code stateBytes}. It asks for about a
+     * thirtieth more than {@link #heapFor}, because with some garbage collectors the usable heap is
+     * that much smaller than -Xmx.
      */
     public static String settingFor(long stateBytes) {
         return "RAFTD_JAVA_OPTS=-Xmx" + (heapFor(stateBytes) / 29 * 30 / MIB + 1) + "m";
