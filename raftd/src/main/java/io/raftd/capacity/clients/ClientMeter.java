@@ -31,8 +31,9 @@ public final class ClientMeter {
         private long refused;
 
         /**
-         * Counts an answer as served or as refused, by its error code. Other outcomes, such as a
-         * redirect to the leader or a timeout, are not counted.
+         * Counts an answer as served or as refused, according to its error code. A missing key or a
+         * failed comparison counts as served. Outcomes that are neither, such as a redirect to the
+         * leader or a timeout, are not counted.
          */
         public void count(ResponseOrBuilder answer) {
             ErrorCode code = ErrorCode.of(

@@ -25,7 +25,10 @@ public final class ClientTable {
 
     private record Who(String name, String host) {}
 
-    /** The sums over all clients since the node's start. */
+    /**
+     * The numbers of served reads and writes, of received bytes and of sent bytes, for one client
+     * or summed over several.
+     */
     public record Totals(long requests, long receivedBytes, long sentBytes) {
         Totals plus(Totals other) {
             return new Totals(
@@ -36,17 +39,17 @@ public final class ClientTable {
     }
 
     /**
-     * Returns a meter that appears in no report and no total, for requests that another meter or
-     * another node has already counted.
+     * Returns a meter whose counts appear in no report and no total. It is for requests that have
+     * already been counted, by another meter or on another node.
      */
     public static ClientMeter unlisted() {
         return new ClientMeter(0, "", "");
     }
 
     /**
-     * Returns the meter of a caller, and creates it if the caller is new. Another member that
-     * forwards its clients' writes gets an {@link #unlisted} meter, because that member has already
-     * counted them.
+     * Returns the meter of a caller, and creates it if the caller is new. If the caller is another
+     * member of the cluster that forwards its clients' writes, it gets an {@link #unlisted} meter,
+     * because that member has already counted those writes.
      */
     public ClientMeter of(Caller caller) {
         if (caller.credentials().forwards()) {

@@ -22,32 +22,36 @@ import org.jspecify.annotations.Nullable;
  * {@link Account}.
  *
  * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
- * Instead, whoever holds much must leave some free. A connection may take more only while it holds
- * at most 3 times as much as would stay free in the pool. For all connections of one certificate or
- * user together, the factor is 7. So a single connection can get about three quarters of the pool.
+ * Instead, whoever holds much must leave some free. A connection may take more only if what it
+ * already holds is at most 3 times what would stay free in the pool. So a single connection can get
+ * about three quarters of the pool. Likewise, all connections of one certificate or user together
+ * may hold at most 7 times what would stay free.
  *
  * <p>The last sixteenth of the pool is reserved for other nodes and for authenticated admins.
  * Connections that use very little memory may take half of that reserve, so that a client without a
  * certificate can still make a small call.
  *
- * <p>Writes pile up whenever the log is slow, so they have {@linkplain Account#forWrites accounts
- * of their own}. All pending writes together must leave as much free as they hold, up to an eighth
- * of the pool. So reads, lease renewals and an operator's calls find memory however many writes
- * wait. The separate accounts also help the writes: what a client's open streams hold does not
- * count as held by its writes, so it can still write after its streams have reached their limit.
+ * <p>Writes pile up whenever the Raft log is slow, so each connection has a
+ * {@linkplain Account#forWrites separate account} for its pending writes. All pending writes
+ * together must leave as much of the pool free as they hold, but need not leave more than an eighth
+ * of it. So reads, lease renewals and an operator's calls find memory however many writes wait. The
+ * separate account also helps the writes: a client can still write after its open streams, such as
+ * watches, have taken all that its main account may hold.
  *
- * <p>In the pool of connections, each connection holds one <i>place</i>. A connection that a client
- * has leaked never ends by itself. So when the places run out, the node
- * {@linkplain Account#takePlace closes a connection} of the host that has the most.
+ * <p>In the pool of connections, each connection holds one unit, called a <i>place</i>. A faulty
+ * client may keep opening connections and never close them. So when the places run out, the node
+ * may {@linkplain Account#takePlace close a connection} of the host that has the most connections,
+ * in order to accept a new one.
  */
 public final class Pool {
     private static final int CONNECTION_TO_FREE = 3;
     private static final int CERTIFICATE_TO_FREE = 7;
 
     /**
-     * When the places run out, a new connection may displace one from the host with the most
-     * connections. That requires that host to have more than this many times as many connections as
-     * the new connection's host.
+     * How many times as many connections a host must have as a new connection's host before it has
+     * to give up a place. When the places run out, the host with the most connections loses one
+     * only if it has more than {@code MOST_TO_NEWCOMER * n + 1}, where n is the number that the new
+     * connection's host has.
      */
     private static final int MOST_TO_NEWCOMER = 8;
 
@@ -70,8 +74,9 @@ public final class Pool {
     private long refusals;
 
     /**
-     * How much of the pool one client holds over all of its connections. A client is a certificate
-     * or a user. Connections that have neither count as one client per host.
+     * How much of the pool one client holds over all of its connections. All connections with the
+     * same certificate, or logged in as the same user, belong to one client. Connections with
+     * neither a certificate nor a user count as one client per host.
      */
     private static final class Client {
         long used;
@@ -100,10 +105,11 @@ public final class Pool {
     }
 
     /**
-     * Returns the pool's current limit. Normally that is the planned limit, which {@link #limits}
-     * supplies and which can change. If the planned limit falls far below what is in use, the
-     * result falls only as the pool drains, and stays above the amount in use. Otherwise long-lived
-     * streams would fill the smaller pool and lock everybody else out.
+     * Returns how much of the resource may now be in use in total. Normally that is the planned
+     * limit, which {@link #limits} supplies. But the planned limit can fall while much is in use.
+     * The result then follows it only as clients release what they hold, and keeps some space free
+     * meanwhile. Otherwise long-lived calls such as watches would fill the smaller pool and lock
+     * everybody else out.
      */
     public long limit() {
         long planned = limits.getAsLong();
@@ -133,8 +139,8 @@ public final class Pool {
     }
 
     /**
-     * Opens an account for work that this node or another one does on behalf of many clients. It
-     * may use the pool's reserve.
+     * Opens an account for work that a member of the cluster (this node or another one) does on
+     * behalf of many clients. The account may use the reserved last sixteenth of the pool.
      */
     public Account nodeAccount(String description) {
         return new Account(null, description, false, true);
@@ -180,8 +186,8 @@ public final class Pool {
     /** Tracks how much of the pool one connection holds, and decides whether it may take more. */
     public final class Account {
         /**
-         * The client's host. It is null for an account of a node, whose connection is never closed
-         * to free a place.
+         * The host from which the client connects, or null for a {@link Pool#nodeAccount}. The
+         * connection of an account without a host is never closed to free a place.
          */
         private final @Nullable String host;
 
@@ -212,9 +218,10 @@ public final class Pool {
         }
 
         /**
-         * If the caller is logged in as a user of the cluster, attributes this account to that user
-         * from now on, instead of to the connection's certificate or host. That includes what the
-         * account already holds.
+         * Attributes this account to the user as whom {@code caller} is logged in, if any. What the
+         * account holds, and what it takes later, then counts towards that user's total instead of
+         * that of the connection's certificate or host. If the user is an admin, the account may
+         * also use the pool's reserve.
          */
         public void assignTo(Caller caller) {
             if (writes != null) {
@@ -234,7 +241,10 @@ public final class Pool {
             }
         }
 
-        /** Takes the amount and returns true, or takes nothing and returns false. */
+        /**
+         * Takes {@code amount} from the pool and returns true, if the pool's rules allow this
+         * account that much more. Otherwise it takes nothing, counts a refusal and returns false.
+         */
         public boolean take(long amount) {
             if (!hasRoomFor(amount)) {
                 refusals++;
@@ -257,8 +267,9 @@ public final class Pool {
         }
 
         /**
-         * Returns how much this account's client holds over all of its connections: for pending
-         * writes if this is an account for writes, and otherwise for everything else.
+         * Returns how much this account's {@link Client} holds over all of its connections, in
+         * accounts of the same kind as this one. There are two kinds: accounts for pending writes,
+         * and accounts for everything else.
          */
         private long sameKindOfClient() {
             Client client = clients.get(who);
@@ -269,12 +280,12 @@ public final class Pool {
         }
 
         /**
-         * Takes a place for a new connection, and returns whether that succeeded. If the pool has
-         * no place for it, this method may close a connection of the host with the most
+         * Takes a place for this account's new connection, and returns whether that succeeded. If
+         * the pool refuses the place, this method may close a connection of the host with the most
          * connections, and take over that connection's place.
          *
-         * @param close closes this connection if its place is later needed for another. It must
-         *     call {@link #leavePlace}.
+         * @param close closes this account's connection. The pool runs it if it later needs the
+         *     place for another connection. It must call {@link #leavePlace}.
          */
         public boolean takePlace(Runnable close) {
             if (!take(1)) {
@@ -294,13 +305,14 @@ public final class Pool {
 
         /**
          * Chooses the connection to close so that this account gets a place, or returns null if
-         * none should be closed. It looks at the host with the most connections, and among the
-         * clients on that host picks the one with the most connections in all. It takes that
-         * client's newest connection, because the older ones may date from before a leak and still
-         * be in use.
+         * none should be closed. The method first finds the host with the most connections. Among
+         * the clients on that host, it picks the client with the most connections on all hosts
+         * together. It returns the account of that client's newest connection on the host. If the
+         * client leaks connections, its older ones may date from before the leak and still be in
+         * use.
          *
-         * <p>It returns null unless this account's host has far fewer connections, because
-         * otherwise this account's host may itself be the one that leaks.
+         * <p>It returns null unless this account's host has far fewer connections than the host
+         * with the most. Otherwise this account's host may itself be the one that leaks.
          */
         private @Nullable Account victim() {
             Deque<Account> most = mostPlaces();
@@ -344,7 +356,10 @@ public final class Pool {
             }
         }
 
-        /** Says why {@link #take} has just failed. */
+        /**
+         * Returns the error message for a client whose {@link #take} has just failed. It says how
+         * full the pool is and how much this client holds, and suggests {@code raftctl doctor}.
+         */
         public Advice refusal() {
             Client client = clients.get(who);
             return Advice.of(

@@ -26,8 +26,9 @@ public final class RequestFields {
     public static final int FIELD_BYTES = 128;
 
     /**
-     * The fields of a request of up to this many bytes are not counted. The fixed amount that is
-     * charged for every request already covers them.
+     * The length in bytes up to which {@link #count} does not look into a request. The node charges
+     * a fixed amount of heap for every request, and that amount is enough for the fields of so
+     * short a request.
      */
     private static final int SHORT_BYTES = 96;
 
