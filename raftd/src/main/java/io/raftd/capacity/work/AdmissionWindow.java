@@ -1,29 +1,31 @@
 package io.raftd.capacity.work;
 
 /**
- * Limits how much work, such as writes to the Raft log, may be in progress at once. The limit is
- * the <i>window</i>. It equals the amount of work that was finished within a short recent time, the
- * <i>horizon</i>. So newly admitted work waits for about one horizon at most, however slow the
- * disks or links are. While work takes much less time than the horizon, the window grows quickly:
- * it about doubles each time that a full window of work is finished.
+ * Limits how much work, such as writes to the Raft log, may be in progress at once. Each piece of
+ * work has a <i>cost</i>, its size in bytes. The limit for the total cost is the <i>window</i>. It
+ * is about the cost of the work that was finished within a short recent time, the <i>horizon</i>.
+ * So newly admitted work waits for about one horizon at most, however slow the disks or links are.
+ * As long as work finishes much faster than the horizon, the window grows quickly: it about doubles
+ * each time that a full window of work is finished.
  *
  * <p>For example, if 10 MiB per second are finished and the horizon is 400 ms, the window is about
- * 4 MiB. Costs are in bytes, and times in ns.
+ * 4 MiB. All times in this class are in ns.
  */
 public final class AdmissionWindow {
     public static final long LONGEST_HORIZON = 400_000_000;
 
     /**
-     * The smallest size of the window. It applies after an idle time, and when even a single piece
-     * of work takes longer than the horizon.
+     * The smallest size of the window, in bytes. The window falls to this size when little work has
+     * finished lately, because the node was idle or the work is very slow.
      */
     private static final long LEAST = 512 << 10;
 
     private final long horizon;
 
     /**
-     * The cost of the recently finished work, as of {@link #finishedAt}. It decays over time, so
-     * that at a steady rate it equals the work of one horizon.
+     * The total cost of the recently finished work, as of the time {@link #finishedAt}. Older work
+     * counts less and less, so that at a steady rate the total equals the work that is finished in
+     * one horizon.
      */
     private double finished;
 
@@ -35,16 +37,18 @@ public final class AdmissionWindow {
     }
 
     /**
-     * Returns the total cost of the work that may be in progress. The caller admits work while less
-     * than this is in progress, so the last piece may take the total beyond it.
+     * Returns the size of the window: the total cost of the work that may be in progress. The
+     * caller admits another piece of work whenever less than this is in progress, so the last piece
+     * may take the total beyond the window.
      */
     public long size(long now) {
         return Math.max(LEAST, (long) recent(now));
     }
 
     /**
-     * Records that work of the given cost has finished. It counts for at most the current size of
-     * the window, because a single huge piece says little about the sustained rate.
+     * Records that a piece of work has finished. If its cost exceeds the current size of the
+     * window, only that size is counted, because a single huge piece says little about the
+     * sustained rate.
      */
     public void finished(long cost, long now) {
         finished = recent(now) + Math.min(cost, size(now));

@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li><b>Each size of item gets an equal share.</b> Items whose costs have the same highest bit
- *       (and so differ by less than a factor of two) form a <i>group</i>, in which their clients
- *       take turns. Each group gets the same share of the total cost, so the queue serves about
- *       1000 items of 1 KiB for each item of 1 MiB. A cheap item thus passes the costly ones of any
- *       number of clients, and a costly item does not wait for endless cheap ones.
- *   <li><b>Overtaking needs credit.</b> When the oldest item leaves, the queue earns its cost as
- *       <i>credit</i>. Any other item leaves only if the credit covers its cost, and spends that
- *       much. While an item waits, only older items earn credit. So the items that leave before it
- *       cost at most twice as much as those older items, plus the {@link #MAX_CREDIT} that may have
- *       been saved before.
+ *       (and so differ by less than a factor of two) form a <i>group</i>. Within a group, the
+ *       clients take turns. Each group gets the same share of the total cost, so the queue serves
+ *       about 1000 items of 1 KiB for each item of 1 MiB. A cheap item therefore need not wait for
+ *       all costly items, however many clients send those. And a steady stream of cheap items
+ *       cannot starve a costly one.
+ *   <li><b>Overtaking needs credit.</b> When the oldest item leaves, the queue earns that item's
+ *       cost as <i>credit</i>. Any other item may leave only if the credit covers its cost, and
+ *       spends that much credit. This bounds the wait: if the items that arrived before an item
+ *       cost C in total, then the items that leave before it cost at most 2 C, plus up to
+ *       {@link #MAX_CREDIT} of credit that was saved earlier.
  * </ol>
  */
 public final class FairQueue<T> {
@@ -36,7 +37,7 @@ public final class FairQueue<T> {
 
     private final Map<Object, ArrayDeque<Item>> clients = new HashMap<>();
 
-    /** The first item of each client, from the oldest to the newest. */
+    /** The first item of each client, ordered by arrival with the oldest first. */
     private final TreeSet<Item> byAge = new TreeSet<>();
 
     /**
@@ -46,8 +47,9 @@ public final class FairQueue<T> {
     private final Map<Long, Group> bySize = new TreeMap<>();
 
     /**
-     * The queue's virtual clock: the total cost that one group would have been served by now, if it
-     * had always had items waiting.
+     * The queue's virtual clock, which advances with the cost that is served instead of with time.
+     * Its value is the total cost that the queue would have served from one group by now, if that
+     * group had always had items waiting.
      */
     private long share;
 
@@ -118,8 +120,8 @@ public final class FairQueue<T> {
     }
 
     /**
-     * Returns an item to the front of its client's items, for example because it was removed but
-     * could not be processed. The parameters are those of {@link #add}.
+     * Puts an item in front of the other items of its client, for example because the caller has
+     * removed it but could not process it. The parameters are those of {@link #add}.
      */
     public void putBack(Object client, T value, long cost, long arrivedAt) {
         ArrayDeque<Item> items = itemsOf(client);
@@ -174,10 +176,13 @@ public final class FairQueue<T> {
     }
 
     /**
-     * Returns the group whose first item is due next, or null if the credit does not cover that
-     * item. On null, the caller takes the oldest item instead, which earns credit. The item of
-     * another group must not be chosen instead, even if it is cheap enough. Such items could keep
-     * spending the credit, so that it would never suffice for the item that is due.
+     * Returns the group that should be served next according to the rule of equal shares. It
+     * ignores groups whose first item costs more than {@link #MAX_CREDIT}. Returns null if no group
+     * remains, or if the credit does not cover the chosen group's first item. The caller then takes
+     * the queue's oldest item, which earns credit.
+     *
+     * <p>The method must not fall back to another group whose item is cheap enough. Such cheap
+     * items could keep spending the credit, so that it would never suffice for the chosen group.
      */
     private @Nullable Group dueGroup() {
         Group due = null;
@@ -194,8 +199,9 @@ public final class FairQueue<T> {
     }
 
     /**
-     * Takes a client's {@code former} first item out of the competition, and enters {@code next} in
-     * its place. If {@code next} is null, the client has no items left and is forgotten.
+     * Updates {@link #byAge} and {@link #bySize} after a client's first item has changed from
+     * {@code former} to {@code next}. If {@code next} is null, the client has no items left and is
+     * forgotten.
      */
     private void replace(Item former, @Nullable Item next) {
         if (next == null) {

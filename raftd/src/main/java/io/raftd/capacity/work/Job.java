@@ -10,9 +10,10 @@ public interface Job {
      * Runs one slice: works until the job is done or has used up {@code quota}, the amount of work
      * that this slice may do. Returns true if the job wants another slice.
      *
-     * <p>A job can wait for something in two ways. It can return false, and have its owner submit
-     * it again when the wait is over. Or it can call {@link Quota#await} and return true, and then
-     * runs again when the {@link Signal} that it has passed to that method fires.
+     * <p>A job can wait for something, such as a read from disk, in two ways. It can return false,
+     * and rely on the code that submitted it to submit it again when the wait is over. Or it can
+     * pass a {@link Signal} to {@link Quota#await} and return true. The job then runs again when
+     * that signal fires.
      */
     boolean run(Quota quota);
 }

@@ -5,16 +5,18 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * The queue of one client's jobs on the event loop. The {@link Scheduler} runs each lane for a
- * short <i>slice</i> at a time, in which the lane's jobs take turns. Because the scheduler shares
- * the loop among lanes and not among jobs, a client gains nothing by having many jobs.
+ * The queue of one client's jobs on the event loop. A {@link Job} is a task, such as a large read,
+ * that does a little work in each run. The {@link Scheduler} runs each lane for a short
+ * <i>slice</i> at a time, in which the lane's jobs take turns. Because the scheduler shares the
+ * loop among lanes and not among jobs, a client gains nothing by having many jobs.
  *
  * <p>Work is measured in the unit of {@link Quota}, which is the cost of encoding one byte.
  */
 public final class Lane implements Executor {
     /**
-     * The work that is charged for each run of a job, on top of what the job reports. It bounds the
-     * number of runs in one turn (iteration) of the event loop, even if the jobs do almost nothing.
+     * The work that is counted for each run of a job, in addition to the work that the job itself
+     * reports. This fixed cost bounds the number of runs in one iteration of the event loop, even
+     * if the jobs do almost nothing.
      */
     private static final int SLICE_COST = 4 * Quota.KEY;
 
@@ -31,7 +33,10 @@ public final class Lane implements Executor {
         this.ready = ready;
     }
 
-    /** Queues a job. It never runs within this call. */
+    /**
+     * Queues a job. The job never starts within this call, but only when the scheduler next runs
+     * this lane.
+     */
     public void submit(Job job) {
         jobs.add(job);
         scheduler.schedule(this);
@@ -50,9 +55,11 @@ public final class Lane implements Executor {
     }
 
     /**
-     * Runs a job at once, with what is left of this lane's current slice, and queues the job only
-     * if it does not finish. A short job thus ends at once. If it were queued, it would hold its
-     * memory, and perhaps an old version of the store, until a later turn of the event loop.
+     * Runs a job at once, with the work that is left of this lane's current slice, and queues the
+     * job only if it does not finish. Use this instead of {@link #submit} for a job that is usually
+     * short. A queued job might have to wait for a later iteration of the event loop, and would
+     * hold its memory until then. A read would also keep the data alive that is overwritten
+     * meanwhile.
      */
     public void continueWith(Job job) {
         if (job.run(quota)) {

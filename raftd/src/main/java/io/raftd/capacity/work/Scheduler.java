@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs the jobs of all clients, a bounded amount in each turn (iteration) of the event loop. Each
- * client queues its jobs in its own {@link Lane}.
+ * Runs the jobs of all clients, a bounded amount in each <i>turn</i> (iteration) of the event loop.
+ * A {@link Job} is a task, such as a large read, that does a little work in each run. Each client
+ * queues its jobs in its own {@link Lane}.
  *
  * <p>The lanes that have work left run in rotation, for one {@link #SLICE} each. A lane that was
  * idle does not queue behind them: lanes that have just got work have priority for the first half
@@ -14,8 +15,8 @@ import java.util.function.BooleanSupplier;
  */
 public final class Scheduler {
     /**
-     * How much work one turn may do, in the unit of {@link Quota}, which is the cost of encoding
-     * one byte. That takes about a millisecond.
+     * How much work the jobs may do in one turn, in the unit of {@link Quota}, which is the cost of
+     * encoding one byte. This much work takes about a millisecond.
      */
     public static final int TURN = 512 << 10;
 
@@ -42,9 +43,9 @@ public final class Scheduler {
     }
 
     /**
-     * Returns a lane whose jobs run only while {@code ready} holds, for example while the client's
-     * socket can take more data. Its owner calls {@link Lane#resume} when that may have become
-     * true.
+     * Returns a lane whose jobs run only while {@code ready} returns true, for example while the
+     * client's socket can take more data. The caller must call {@link Lane#resume} whenever
+     * {@code ready} may have turned from false to true.
      */
     public Lane lane(BooleanSupplier ready) {
         return new Lane(this, ready);
@@ -63,8 +64,9 @@ public final class Scheduler {
     }
 
     /**
-     * Does the work of one turn, and returns how much that was. While {@link #hasWork} holds, the
-     * caller must come back after it has served its sockets.
+     * Runs jobs for one turn, and returns how much work they did, in the unit of {@link Quota}. If
+     * {@link #hasWork} is still true afterwards, the event loop must call this again as soon as it
+     * has served its sockets.
      */
     public long runTurn() {
         long done = 0;

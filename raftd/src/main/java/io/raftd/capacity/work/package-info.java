@@ -12,9 +12,9 @@
  * gets about eight slices per turn. Another client now asks for one key. That client's lane was
  * idle, so it runs first in the next turn, about a millisecond later.
  *
- * <p>The Raft log is shared too. {@link io.raftd.capacity.work.AdmissionWindow} limits the writes
- * that are in progress, and a {@link io.raftd.capacity.work.FairQueue} decides which waiting write
- * is next.
+ * <p>Clients also compete for the Raft log. An {@link io.raftd.capacity.work.AdmissionWindow}
+ * limits the total size of the writes that are in progress, and a
+ * {@link io.raftd.capacity.work.FairQueue} decides which waiting write is next.
  *
  * <p>Work is counted in bytes and keys, not in time, so this package also runs in the tests'
  * simulator, which has no real clock.
