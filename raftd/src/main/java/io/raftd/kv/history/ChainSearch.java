@@ -12,9 +12,10 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the values that some keys had at a past revision, by searching the history of changes. Each
- * change records the key's value before and after it. So the answer for a key is the old value in
- * its first change after that revision.
+ * Finds the values that some keys had at a past revision, by searching the history of changes.
+ * Below, "the revision" always means that past revision. Each change records the key's value before
+ * it (the <i>old value</i>) and after it. So the answer for a key is the old value in the key's
+ * first change after the revision.
  *
  * <p>Each change records the position (the byte offset in the history) of the same key's previous
  * change. So the changes of a key form a <i>chain</i>, which the search follows backwards from the
@@ -46,15 +47,19 @@ final class ChainSearch {
     private final long base;
     private final long start;
 
-    /** The search stops loading old values once it holds more than this many bytes of them. */
+    /**
+     * The limit in bytes for the old values that {@link #run} keeps in the heap at once. It stops
+     * loading values once their total size exceeds this limit.
+     */
     private final long maxValueBytes;
 
     private final List<Wanted> wanted = new ArrayList<>();
     private final Map<ByteBuffer, Wanted> byKey = new HashMap<>();
 
     /**
-     * The keys whose chains are still being followed. The key whose next change to visit has the
-     * highest position comes first, so that the search moves backwards through the files only once.
+     * The keys whose chains are still being followed, ordered by {@link Wanted#next} with the
+     * highest position first. In that order, the search passes backwards through the history only
+     * once for all keys.
      */
     private final PriorityQueue<Wanted> chains =
             new PriorityQueue<>((a, b) -> Long.compare(b.next, a.next));
@@ -81,8 +86,8 @@ final class ChainSearch {
         private int steps;
 
         /**
-         * Whether {@link #cell} holds the key's value and metadata at the revision. If this is
-         * true, a null {@code cell} means that the key did not exist then.
+         * Whether the search has loaded the answer for this key into {@link #cell}. The answer is
+         * the key's value and metadata at the revision, or null if the key did not exist then.
          */
         boolean loaded;
 
@@ -99,9 +104,9 @@ final class ChainSearch {
     /**
      * Prepares a search for the values that keys had at {@code revision}.
      *
-     * @param base the store's revision just before it was last restored from a backup, or 0. A
-     *     key's metadata ({@link Cell}) stores revisions relative to it, so {@code base} must be
-     *     added to them.
+     * @param base the key-value store's revision just before it was last restored from a backup, or
+     *     0. The revisions in a key's metadata ({@link Cell}) are relative: the real revision is
+     *     {@code base} plus the stored one.
      * @param start the position of the first change after {@code revision}, or of an earlier change
      */
     ChainSearch(long revision, long base, long start, long maxValueBytes) {
@@ -112,7 +117,10 @@ final class ChainSearch {
         forward = start;
     }
 
-    /** Adds a key whose last change, at position {@code newest}, came after the revision. */
+    /**
+     * Adds a key to search for. The key must have changed after the revision, and {@code newest} is
+     * the position of its last change.
+     */
     Wanted add(byte[] key, long newest) {
         Wanted added = new Wanted(wanted.size(), key, newest);
         wanted.add(added);
@@ -132,12 +140,13 @@ final class ChainSearch {
     }
 
     /**
-     * Continues the search until it is complete, or until it has used up {@code quota}, the amount
-     * of work that it may do in this call. In the latter case, call it again.
+     * Continues the search for all added keys, and then loads the answer for the key
+     * {@code needed}. The method returns early if it uses up {@code quota}, the amount of work that
+     * it may do in this call. {@code needed.loaded} is then still false, and the caller must call
+     * it again.
      *
-     * <p>Once the first change after the revision is found for every key, it loads the old value of
-     * {@code needed}. It also loads those of the keys that were added after {@code needed}, until
-     * the loaded values exceed {@link #maxValueBytes}.
+     * <p>The method also loads the answers for the keys that were added after {@code needed}, until
+     * the loaded values exceed {@link #maxValueBytes}. It releases the answers for all other keys.
      *
      * @param sequential reads changes in large blocks, and is used for reading forwards
      * @param scattered reads the same changes in small blocks, and is used for following chains

@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the changes to keys in the store's history, oldest first. Call {@link #advance} to
- * reach the first change. The cursor is valid only until the next write to the store.
+ * Iterates over the recorded changes (puts and deletions) of a key-value store, oldest first. Call
+ * {@link #advance} to reach the first change. The cursor is valid only until the next write to the
+ * store.
  */
 public final class ChangeCursor {
     private final ChangeLog log;
@@ -31,9 +32,9 @@ public final class ChangeCursor {
      * Creates a cursor that starts after the first {@code skip} changes of revision {@code from},
      * and ends with revision {@code through}.
      *
-     * @param base the store's revision just before it was last restored from a backup, or 0. A
-     *     key's metadata stores its create and mod revision relative to it, so the cursor adds
-     *     {@code base} to those. {@code from} and {@code through} are not relative.
+     * @param base the store's revision just before it was last restored from a backup, or 0. The
+     *     create and mod revision in a key's metadata are stored relative to {@code base}, so the
+     *     cursor adds {@code base} to both. {@code from} and {@code through} are not relative.
      * @param withPrevious the keys for which {@link #change} also returns the key's value and
      *     metadata from before the change, or null for none
      */
@@ -58,11 +59,13 @@ public final class ChangeCursor {
     }
 
     /**
-     * Moves to the next change and returns true. Returns false at the end, or if that change must
-     * first be read from disk, which {@link #isInterrupted} tells apart.
+     * Moves to the next change and returns true. Returns false if there are no more changes, or if
+     * the next change must first be read from disk. {@link #isInterrupted} is true only in the
+     * second case.
      *
      * @param quota the caller's budget of work for its current run on the event loop. If a read
-     *     from disk is needed, the cursor ends that run with {@link Quota#await}.
+     *     from disk is needed, the cursor calls {@link Quota#await}, which asks the loop to run the
+     *     caller again when the read is done.
      */
     public boolean advance(Quota quota) {
         while (next == changes.size()) {
@@ -88,9 +91,9 @@ public final class ChangeCursor {
 
     /**
      * Returns whether {@link #advance} stopped because the next change must first be read from
-     * disk. The read has then been started, and the job that called {@code advance} runs again when
-     * it is done. The job must then continue with a new cursor, because the store may have been
-     * written to meanwhile.
+     * disk. That read has then been started, and the event loop runs the caller of {@code advance}
+     * again when the read is done. The caller must then create a new cursor, because the store may
+     * have been written to meanwhile.
      */
     public boolean isInterrupted() {
         return interrupted;
@@ -104,7 +107,7 @@ public final class ChangeCursor {
         return current().revision();
     }
 
-    /** Returns how many changes of the same revision come before this one. */
+    /** Returns how many changes of the same revision come before the current change. */
     public long index() {
         return current().index();
     }
@@ -114,7 +117,7 @@ public final class ChangeCursor {
         return current().logIndex();
     }
 
-    /** Returns whether this is the last change of its revision. */
+    /** Returns whether the current change is the last change of its revision. */
     public boolean endsRevision() {
         return next < changes.size()
                 ? changes.get(next).index() == 0

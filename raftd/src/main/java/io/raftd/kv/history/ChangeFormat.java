@@ -9,10 +9,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encodings of a {@link RecordedChange} in the history's files. Each stored change says which
- * format it has, so formats can be mixed in one file. A change begins and ends with the same
- * <i>frame</i>, which gives its format and length, so the files can be read in either direction.
- * Sizes are in bytes:
+ * The encodings of a {@link RecordedChange}, which is one put or deletion of a key. The files of
+ * the <i>history</i> hold such changes one after the other. Each stored change begins and ends with
+ * the same four-byte <i>frame</i>, which gives its format and length. So formats can be mixed in
+ * one file, and the files can be read in either direction. The numbers in parentheses are sizes in
+ * bytes:
  *
  * <pre>
  *   change = frame(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
@@ -21,33 +22,38 @@ import org.jspecify.annotations.Nullable;
  *   cell   = -1(4) | length(4) value create revision(8) mod revision(8) version(8) lease(8)
  * </pre>
  *
- * <p>A <i>cell</i> is the key's value and metadata, or -1 if the key does not exist. The cell from
- * before the change comes first. The <i>index</i> is the number of earlier changes in the same
- * revision, and the <i>log index</i> is that of the Raft log entry that made the change. <i>Linked
- * after</i> is the revision up to which the node may have forgotten its deleted keys. If this key
- * was deleted by then, the change may have no link to that deletion.
+ * <p>A <i>cell</i> is the key's value and metadata, or -1 if the key does not exist. The first cell
+ * describes the key before the change, and the second cell after it. The <i>index</i> is the number
+ * of earlier changes in the same revision, and the <i>log index</i> identifies the Raft log entry
+ * that made the change.
  *
- * <p>The <i>distance</i> is the number of bytes back to the key's previous change, or 0 if that is
- * unknown. Because it is relative, the same bytes are valid at any offset in the history, and can
- * be copied to another node.
+ * <p>The <i>distance</i> is the number of bytes back to the key's previous change, or 0 if there is
+ * none or it is unknown. Because the distance is relative, the encoded bytes are valid at any
+ * offset in the history, and can be copied to another node.
+ *
+ * <p><i>Linked after</i> is a revision that says when a distance of 0 can be trusted. A node
+ * remembers a deleted key only for a while, and when it recorded this change, it may have forgotten
+ * the deletions up to that revision. If the key was deleted by then and is now created again, the
+ * distance may be 0 although the key has a previous change.
  */
 enum ChangeFormat {
     /**
-     * Each number has the fixed size that is shown above. A cluster writes only this format while
-     * its feature level (the version of the data formats that all members have agreed to use) is
-     * below {@value History#BORROWING_LEVEL}.
+     * The format in which each number has the fixed size that the class comment shows. A cluster
+     * writes only this format while its feature level (the version of the data formats that all
+     * members have agreed to use) is below {@value History#BORROWING_LEVEL}.
      */
     FIXED(0),
 
     /**
-     * Numbers have a variable length (unsigned LEB128), except for the frames and the checksum. The
-     * length of a cell's value is stored plus one, so that an absent cell is 0 instead of -1.
+     * The format in which numbers have a variable length (unsigned LEB128), except for the frames
+     * and the checksum. Such numbers cannot be negative, so the length of a cell's value is stored
+     * plus one, and a key that does not exist is written as 0 instead of -1.
      */
     COMPACT(1),
 
     /**
-     * Like {@link #COMPACT}, but without the bytes of the old value. A reader <i>borrows</i> them
-     * from the key's previous change, where they are the new value.
+     * Like {@link #COMPACT}, but without the bytes of the value that the key had before the change.
+     * A reader <i>borrows</i> those bytes from the key's previous change, which wrote that value.
      */
     BORROWING(2);
 
@@ -200,8 +206,11 @@ enum ChangeFormat {
     }
 
     /**
-     * Decodes a cell, or returns null for an absent one. The cell's hash is set to 0: the files do
-     * not store it, because no reader of the history needs it.
+     * Decodes the rest of a cell whose length field has already been read. Returns null if
+     * {@code valueBytes} is {@link #ABSENT}, which means that the key does not exist. A
+     * {@link Cell} also has a hash of its content and the offset of its key's last change. No
+     * reader of the history needs those two fields, so they are not stored and get dummy values
+     * here.
      */
     private @Nullable Cell cell(ByteBuffer in, int valueBytes) {
         return valueBytes == ABSENT

@@ -14,17 +14,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes to keys that this node has, oldest first. A change is addressed by its
- * <i>position</i>, which is its byte offset in the history's files. Consecutive changes are grouped
- * into {@link Chunk}s, which are written, read and dropped together.
+ * The <i>history</i> that this node has: the list of recent changes (puts and deletions) to the
+ * keys of the key-value store, oldest first. A change is addressed by its <i>position</i>, which is
+ * its byte offset in the history's files. Consecutive changes are grouped into {@link Chunk}s,
+ * which are written, read and dropped together.
  *
- * <p>The newest chunks, and all that are not written yet, also have their changes in the heap. A
- * change is never modified once it is added, so readers can share it without copying it.
+ * <p>The newest chunks, and all chunks that are not written yet, also have their changes in the
+ * heap. The heap that is planned for those changes is the <i>buffer for new changes</i>. A change
+ * is never modified once it is added, so readers can share it without copying it.
  *
- * <p>To save space, a change may <i>borrow</i> its old value: the files then have that value only
- * in the key's previous change, the <i>lender</i>. So an old chunk may have to stay in the files
- * although nobody asks for its revisions. And if a chunk is lost, the later changes that borrow
- * from it are lost too.
+ * <p>A change records the key's old and new value. To save space, a change may <i>borrow</i> its
+ * old value: the files then have that value only in the key's previous change, the <i>lender</i>.
+ * So an old chunk may have to stay in the files although nobody asks for its revisions. And if a
+ * chunk is lost, the later changes that borrow from it can no longer be read from the files either.
  */
 final class ChangeLog {
     final HistorySpace space;
@@ -39,15 +41,17 @@ final class ChangeLog {
     private long recentBytes;
 
     /**
-     * The part of {@link #recentBytes} that is taken by pages (tree nodes) of the store's
-     * copy-on-write tree of keys which the store itself no longer uses. A chunk in the compact form
-     * {@link Deletions} does not copy its old values, but keeps the pages that contain them alive.
+     * How many of the {@link #recentBytes} are taken by outdated pages (nodes) of the store's
+     * copy-on-write tree of keys. A chunk that only deletes keys may be kept in the compact form
+     * {@link Deletions}. That form points to the deleted values in the tree's old pages instead of
+     * copying them, and so keeps those pages from being garbage collected.
      */
     private long sharedBytes;
 
     /**
-     * While a large revision is being applied in several steps, the store's tree of all keys as it
-     * was before that revision. Otherwise it is null.
+     * The store's tree of all keys as it was before the revision that is now being applied. It is
+     * set only during a revision that is so large that it is applied in several steps, and is null
+     * otherwise. {@link #pack} looks up the deleted values in it.
      */
     private @Nullable KeyTree beforeRevision;
 
@@ -57,8 +61,9 @@ final class ChangeLog {
 
     /**
      * The position from which the files are intact. The bytes before it have been dropped or are
-     * damaged, so no change may borrow from them. After a restart, it can lie before the first
-     * chunk: the files then still have lenders there, which belong to no chunk.
+     * damaged, so no change may borrow from them. After a restart, this position can lie before the
+     * first chunk. The bytes in between belong to no chunk, and are kept only because they contain
+     * lenders.
      */
     private long intactFrom;
 
@@ -102,15 +107,18 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the heap that the log takes beyond its fixed buffers: the {@link Chunk} objects
-     * without their changes, plus the amount by which the changes in the heap exceed the buffer for
-     * new changes.
+     * Returns how many bytes of heap this object takes in addition to its fixed-size buffers. That
+     * is the size of the {@link Chunk} objects without their changes, plus any bytes by which the
+     * changes in the heap overflow the buffer for new changes.
      */
     long heapBytes() {
         return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
     }
 
-    /** Returns whether the next change may borrow its old value from the change at a position. */
+    /**
+     * Returns whether the next change may borrow its old value from the change at {@code position}.
+     * That change must be intact and not too far back, and writes to the files must not be failing.
+     */
     boolean lends(long position) {
         return position >= Math.max(intactFrom, start())
                 && end - position <= space.borrowingDistance(writer.allowance())
@@ -147,7 +155,10 @@ final class ChangeLog {
         return chunkAt(needed);
     }
 
-    /** Appends a change, whose position must be {@link #end}. Returns whether it begins a chunk. */
+    /**
+     * Appends a change, whose position must be {@link #end}. Returns whether the change is the
+     * first of a new chunk.
+     */
     boolean add(RecordedChange change) {
         if (open != null && open.isFull(space.chunkBytes(), change.index() == 0)) {
             seal();
@@ -186,10 +197,13 @@ final class ChangeLog {
     }
 
     /**
-     * Reduces the heap that a chunk takes while it waits to be written, if all of its changes are
-     * deletions. Such a chunk is converted to {@link Deletions}, which keep no copy of the old
-     * values. They point to the values in {@code before}, the tree of keys from before the
-     * deletion.
+     * Tries to reduce the heap that a chunk takes while it waits to be written. If all of the
+     * chunk's changes are deletions, they are converted to the compact form {@link Deletions},
+     * which points to the deleted values instead of copying them. The conversion is skipped if the
+     * result, including the tree pages that it keeps alive, would take twice the heap or more.
+     *
+     * @param before the store's tree of keys from before the deletions, which has the deleted
+     *     values
      */
     private void pack(Chunk chunk, KeyTree before) {
         Deletions packed = Deletions.of(requireNonNull(chunk.changes), before);
@@ -209,8 +223,10 @@ final class ChangeLog {
     }
 
     /**
-     * Frees the heap copies of chunks that are in the files, oldest first, until the remaining
-     * copies fit into the buffer for new changes.
+     * Frees the heap copies of chunks that have been written, oldest first, until the remaining
+     * copies fit into the buffer for new changes. The copies of dropped chunks are freed in any
+     * case. If the files no longer have all bytes that a freed chunk needs, {@link #missingThrough}
+     * rises to that chunk's last revision.
      */
     private void evict() {
         while (!recent.isEmpty()
@@ -239,8 +255,9 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the changes of the chunk at an index. Returns null if the changes, or old values that
-     * the caller wants, must first be read from the files. That read is then started.
+     * Returns the changes of the chunk at an index. Returns null if the changes, or borrowed old
+     * values that the caller wants, must first be read from the files. The method then starts that
+     * read, and the caller should ask again when it is done.
      *
      * @param withOldValues the keys whose changes must include their old values, or null for none
      * @param quota the caller's budget of work for its current run on the event loop. If a read is
@@ -279,8 +296,9 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the position of a revision's first change. If that change is only in the files, it
-     * returns the start of its chunk instead, which may be a little earlier.
+     * Returns the position of the first change in or after a revision, or {@link #end} if there is
+     * none. If that change is only in the files, the method does not read it. It returns the start
+     * of the change's chunk instead, which may be a little earlier.
      */
     long positionOf(long revision) {
         int i = chunkOf(revision);
@@ -293,7 +311,8 @@ final class ChangeLog {
 
     /**
      * Returns the time of the first change in or after a revision, or {@code nowMs} if there is
-     * none. If that change is only in the files, the result may be a little later.
+     * none. If that change is only in the files, the method does not read it. The result may then
+     * be as late as the last change of the same chunk.
      */
     long timeOf(long revision, long nowMs) {
         int i = chunkOf(revision);
@@ -308,7 +327,8 @@ final class ChangeLog {
 
     /**
      * Returns the first revision that was made after a time, or Long.MAX_VALUE if there is none. If
-     * that revision is only in the files, the result may be a slightly older one.
+     * that revision is only in the files, the method does not read it. It returns the first
+     * revision of the same chunk instead, which may be a little older.
      */
     long revisionAfter(long timeMs) {
         int i = Search.first(chunks, chunk -> chunk.lastTimeMs > timeMs);
@@ -326,7 +346,7 @@ final class ChangeLog {
 
     /**
      * Drops the oldest {@code count} chunks, but never the chunk that is still being filled.
-     * Returns how many deletions of keys the dropped chunks had.
+     * Returns how many of the dropped changes were deletions of a key.
      */
     long drop(int count) {
         int dropped = Math.min(count, chunks.size() - (open == null ? 0 : 1));
@@ -349,8 +369,10 @@ final class ChangeLog {
     }
 
     /**
-     * Deletes all bytes before the first chunk from the files. Any changes that borrow their old
-     * values from those bytes count as missing from then on.
+     * Has all bytes before the first chunk deleted from the files, even if later chunks borrow old
+     * values from those bytes. Such a later chunk counts as missing ({@link #missingThrough}) at
+     * once if it is only in the files. If it also has a copy in the heap, it stays readable until
+     * {@link #evict} frees that copy.
      */
     private void dropLenders() {
         loseBefore(start());
@@ -359,10 +381,11 @@ final class ChangeLog {
     }
 
     /**
-     * Records that the bytes before a position are gone, and raises {@link #missingThrough} to the
-     * last revision with a change that lies in those bytes or borrows from them. A chunk in the
-     * heap still has its own copy of the old values, so it counts as missing only when
-     * {@link #evict} removes that copy.
+     * Records that the bytes before a position are gone from the files. It raises
+     * {@link #missingThrough} to the last revision of the newest chunk that becomes unreadable: a
+     * chunk that lies in those bytes or borrows from them, and has no copy in the heap. A chunk
+     * with a copy in the heap still has all of its values, so it counts as missing only when
+     * {@link #evict} frees that copy.
      */
     private void loseBefore(long position) {
         intactFrom = Math.max(intactFrom, position);
@@ -373,8 +396,14 @@ final class ChangeLog {
     }
 
     /**
-     * Handles a failed read from the files. The unreadable change, all earlier ones and those that
-     * borrow from them count as missing from now on. Warns if that shortens the history.
+     * Handles a failed read from the files by giving up the history up to the unreadable change,
+     * and warns if that makes the history shorter.
+     *
+     * <p>If the unreadable change lies in a chunk, that chunk and all earlier ones count as
+     * missing. A failure that names no position is blamed on the first chunk. If the unreadable
+     * change is a lender before the first chunk, and its borrower does not count as missing yet,
+     * all bytes before the first chunk are given up. In either case, {@link #loseBefore} decides
+     * which later chunks are missing too, because they borrow from the lost bytes.
      */
     private void failed(IOException failure) {
         long position = failure instanceof UnreadableChange change ? change.position : start();

@@ -8,9 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads changes from the history's files, and verifies their checksums. A change is addressed by
- * its position, which is its byte offset in the history. Reads may block, so do not use this class
- * on the event loop.
+ * Reads changes (puts and deletions of keys) from the files of the history, where they are stored
+ * one after the other, and verifies their checksums. A change is addressed by its <i>position</i>,
+ * which is its byte offset in the history. Reads may block, so do not use this class on the event
+ * loop.
  */
 final class ChangeReader implements ChangeSource {
     /** How many bytes to read at once if the caller wants changes that follow each other. */
@@ -28,8 +29,8 @@ final class ChangeReader implements ChangeSource {
     /**
      * Creates a reader of the files.
      *
-     * @param inHeap the newest changes, in consecutive lists. {@link #at} takes them from there,
-     *     because the files may not have them yet.
+     * @param inHeap the newest changes, oldest first, split into several lists. {@link #at} looks
+     *     these changes up in the lists and not in the files, which may not have them yet.
      * @param windowBytes how many bytes to read at once
      */
     ChangeReader(HistoryFiles.Input input, List<List<RecordedChange>> inHeap, int windowBytes) {
@@ -55,7 +56,10 @@ final class ChangeReader implements ChangeSource {
         return changes.get(i);
     }
 
-    /** Returns the change that ends at a position. It reads only the files, never the heap. */
+    /**
+     * Returns the change that ends at position {@code end}. It is always read from the files, even
+     * if {@code inHeap} has it.
+     */
     RecordedChange before(long end) throws UnreadableChange {
         int frame = frame(end - Integer.BYTES, true);
         return decode(end - ChangeFormat.length(frame), frame, true);
@@ -79,9 +83,10 @@ final class ChangeReader implements ChangeSource {
             throws UnreadableChange {
         ByteBuffer bytes = bytes(position, ChangeFormat.length(frame), backwards);
         if (bytes.getInt(bytes.position()) == 0) {
-            // The last bytes of the change are in the file, but its first bytes are zeros. Report
-            // it as absent and not as damaged. A leader sends only the newest bytes of its history
-            // along with a snapshot, so a received history may begin in the middle of a change.
+            // The change's first bytes are zeros, although its last bytes are in the file. That is
+            // no sign of damage, so report the change as absent. A leader sends only the newest
+            // bytes of its history along with a snapshot, so a history that this node has received
+            // may begin in the middle of a change.
             throw UnreadableChange.absent(position);
         }
         RecordedChange change = ChangeFormat.decode(position, bytes, frame);

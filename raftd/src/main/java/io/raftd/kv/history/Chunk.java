@@ -8,13 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of consecutive changes to keys, which are written, read and dropped together. The chunk's
- * first and last position (byte offset in the history), revision and time stay in the heap even
- * when the changes are only in the files.
+ * A run of consecutive changes (puts and deletions of keys) in the history of a key-value store.
+ * The changes of a chunk are written to the history's files, read and dropped together. This object
+ * stays in the heap even when the changes are only in the files. It records the chunk's range of
+ * <i>positions</i> (byte offsets in the history), and the revision and time of its first and last
+ * change.
  *
- * <p>A change may <i>borrow</i> its old value, which means that the files do not repeat that value,
- * but have it only as the new value of the key's previous change. So reading a chunk may need bytes
- * from before its start.
+ * <p>A change records the key's old and new value, but may <i>borrow</i> the old one: the files
+ * then have that value only as the new value of the key's previous change. So reading a chunk may
+ * need bytes from before its start.
  */
 final class Chunk {
     /** The heap size of a chunk without its changes. */
@@ -43,9 +45,9 @@ final class Chunk {
     List<RecordedChange> changes;
 
     /**
-     * Returns the heap that the changes take in their present form. That is {@link #heapBytes},
-     * unless they are in the form {@link Deletions}, a compact list for changes that all delete
-     * keys.
+     * Returns how many bytes of heap the changes take in their present form. Normally that is
+     * {@link #heapBytes}. But if all changes are deletions, they may be kept in a compact list
+     * ({@link Deletions}), and the result is then the heap that this list keeps alive.
      */
     long heldBytes() {
         return changes instanceof Deletions packed
@@ -64,8 +66,9 @@ final class Chunk {
     }
 
     /**
-     * Updates the chunk's positions, revisions, times and sizes to include one more change, which
-     * lies just before or just after it.
+     * Updates the chunk's positions, revisions, times and sizes to include one more change. Unless
+     * the chunk is empty, the change must lie directly before its start or directly after its end.
+     * The change is not added to {@link #changes}.
      */
     void cover(RecordedChange change) {
         long needs = Math.min(needs(), change.needs());
@@ -86,16 +89,18 @@ final class Chunk {
     }
 
     /**
-     * Returns the lowest position that a reader of this chunk needs: that of the oldest change from
-     * which it borrows, or else its own start.
+     * Returns the lowest position that must still be in the files for this chunk to be readable.
+     * That is the position of the oldest change from which the chunk borrows, or {@link #start} if
+     * it borrows from no earlier chunk.
      */
     long needs() {
         return start - reach;
     }
 
     /**
-     * Returns whether the chunk becomes unreadable if the bytes before a position are deleted. That
-     * is so if it needs any of them and has no copy of its changes in the heap.
+     * Returns whether the chunk becomes unreadable if the bytes before a position are deleted from
+     * the files. That happens if the chunk lies in those bytes or borrows from them, unless it has
+     * a copy of its changes in the heap.
      */
     boolean isLostBefore(long position) {
         return changes == null && needs() < position;
@@ -115,9 +120,9 @@ final class Chunk {
     }
 
     /**
-     * Returns whether the chunk is large enough that the next change should begin a new one. In the
-     * middle of a revision it may grow to twice {@code chunkBytes}, so that a small revision stays
-     * in one chunk.
+     * Returns whether the next change should begin a new chunk, because this chunk's changes take
+     * {@code chunkBytes} of heap or more. In the middle of a revision, the threshold is twice as
+     * high, so that a small revision is not split between two chunks.
      */
     boolean isFull(long chunkBytes, boolean betweenRevisions) {
         return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
@@ -154,8 +159,9 @@ final class Chunk {
     }
 
     /**
-     * Reads the chunk's changes. Fails unless they begin with the expected revision, and follow
-     * each other without a gap.
+     * Reads the chunk's changes from {@code source}. Throws unless the first change has this
+     * chunk's {@link #firstRevision} and {@link #firstIndex}, and each further change is the direct
+     * successor of the one before it.
      */
     List<RecordedChange> read(ChangeSource source) throws UnreadableChange {
         List<RecordedChange> read = new ArrayList<>();

@@ -11,12 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads chunks (runs of consecutive changes) from the history's files on another thread, and caches
- * the most recently used ones.
+ * Reads chunks from the files of the history on another thread, and caches the most recently used
+ * chunks. The <i>history</i> is the list of recent changes (puts and deletions) to the keys, and a
+ * <i>chunk</i> is a run of consecutive changes.
  *
- * <p>A stored change may lack its old value, because the files may have that value only as the new
- * value of the key's previous change. Fetching such a value costs another read, so the cache does
- * that only for the keys whose old values a reader asks for.
+ * <p>A stored change may lack its <i>old value</i>, the value that the key had before. The files
+ * then have that value only in the key's previous change. Fetching it costs another read, so the
+ * cache fetches old values only for the keys that a reader names.
  */
 final class ChunkCache {
     private final ReadQueue reads;
@@ -76,10 +77,11 @@ final class ChunkCache {
     }
 
     /**
-     * Returns the reads for chunk {@code first} and for the following chunks that are worth reading
-     * ahead. The cache reads ahead only if it has the preceding chunk, which suggests a sequential
-     * reader, and if no other read is in progress. Several readers that all read ahead would push
-     * each other's chunks out of the cache.
+     * Returns what to load when chunk {@code first} is needed: that chunk, and perhaps some of the
+     * following chunks, up to half of the cache's size. The following chunks are included only if
+     * the chunk before {@code first} is cached, which suggests a sequential reader, and if no other
+     * read is in progress. Several readers that all read ahead would push each other's chunks out
+     * of the cache.
      */
     private List<Load> withReadAhead(List<Chunk> chunks, int first) {
         boolean ahead = loading.isEmpty() && first > 0 && cached.containsKey(chunks.get(first - 1));

@@ -14,10 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes complete chunks (runs of consecutive changes) to the history's files, and deletes the
- * bytes that are no longer needed. It does both in <i>jobs</i> on a worker thread, one job at a
- * time. After a job has failed, the chunks wait in the heap until the next call of {@link #check}
- * tries again.
+ * Appends to the files of the <i>history</i>, the list of recent changes (puts and deletions) that
+ * the key-value store has made to its keys. It writes whole <i>chunks</i>, which are runs of
+ * consecutive changes, and deletes the oldest bytes when they are no longer needed. It does both in
+ * <i>jobs</i> on a worker thread, one job at a time. After a job has failed, the chunks wait in the
+ * heap until the next call of {@link #check} tries again.
  *
  * <p>A <i>position</i> is a byte offset in the history. The <i>buffer for new changes</i> is the
  * amount of heap that is planned for the newest changes, written or not
@@ -32,14 +33,16 @@ final class ChunkWriter {
     private long unwrittenBytes;
 
     /**
-     * The store pauses applying writes while the unwritten changes fill more than half of the
-     * buffer for new changes. The credit is how many bytes are tolerated on top of that, so that a
-     * large deletion does not stall the store.
+     * How many extra bytes of unwritten changes are tolerated because they come from deleting keys.
+     * Normally the store pauses applying writes while the unwritten changes fill more than half of
+     * the buffer for new changes. The credit raises that threshold, so that a large deletion does
+     * not stall the store.
      *
-     * <p>Deleting keys adds the heap size of the resulting changes to the credit, because the
-     * deletion has freed as much heap as they take. Each written byte takes half a byte of credit
-     * away. So when the disk writes 2 MiB, the credit falls by only 1 MiB. Later log entries may
-     * then add 1 MiB of new changes, and the backlog still shrinks by 1 MiB.
+     * <p>The change that records a deletion holds the deleted value, and so takes about as much
+     * heap as the deletion has freed. Its heap size is therefore added to the credit. When changes
+     * are written, the credit falls by half of their size. For example, after 2 MiB are written,
+     * the credit is only 1 MiB lower. The store may then add 1 MiB of new changes, and the backlog
+     * has still shrunk by 1 MiB.
      */
     private long credit;
 
@@ -94,17 +97,18 @@ final class ChunkWriter {
     }
 
     /**
-     * Returns the disk space in bytes for the changes that readers may ask for. It is measured
-     * again in each job.
+     * Returns how many bytes of the newest changes the history may keep on disk for its readers.
+     * The value depends on the free disk space, which each job measures again.
      */
     long allowance() {
         return share.allowance();
     }
 
     /**
-     * Returns how many bytes of the disk the history may take in all. Beyond the
-     * {@link #allowance}, this covers older changes that stay only because later ones refer to them
-     * for their old values.
+     * Returns how many bytes of the disk the history may take in all. That includes the
+     * {@link #allowance}, and space for some older changes. Those must stay because a newer change
+     * of the same key does not repeat the value that it has overwritten, but refers to the older
+     * change for it.
      */
     long capacity() {
         return share.capacity();
@@ -160,8 +164,9 @@ final class ChunkWriter {
     }
 
     /**
-     * Starts a job unless one is running, even if the last one has failed. The job does the pending
-     * deletions and writes, and measures again how much disk space the history may use.
+     * Starts a job, unless a job is running or the writer is closed. It does so even if the last
+     * job has failed. The job deletes the bytes that are no longer needed, writes the oldest
+     * waiting chunks, and measures how much disk space the history may use.
      */
     void check() {
         if (busy || closed != null) {
@@ -188,9 +193,9 @@ final class ChunkWriter {
 
     /**
      * Returns the chunks for the next job: the oldest unwritten ones, up to about a quarter of the
-     * buffer for new changes. The store pauses applying log entries when the unwritten changes fill
-     * half of that buffer. With jobs of half that amount, the store can go on as soon as one job is
-     * done, while the next one runs.
+     * buffer for new changes. A quarter keeps both the disk and the store busy. The store pauses
+     * while the unwritten changes fill more than half of the buffer, so it can go on as soon as the
+     * first quarter is written, while the next job writes the second.
      */
     private List<Chunk> nextBatch() {
         List<Chunk> batch = new ArrayList<>();

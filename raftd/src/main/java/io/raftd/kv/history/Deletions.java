@@ -11,14 +11,15 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compact list of changes that all delete keys, for use while a large deletion waits to be
- * written to the history's files. It takes a fraction of the heap of ordinary
- * {@link RecordedChange} objects, which it creates only on demand.
+ * A compact list of changes that all delete keys. It holds the changes of a large deletion while
+ * they wait to be written to the files of the history (the record of recent changes to keys). It
+ * takes a fraction of the heap of ordinary {@link RecordedChange} objects, and creates such an
+ * object only when {@link #get} is called.
  *
- * <p>The list does not copy the deleted values. The store keeps its keys in a copy-on-write tree,
- * and the list points to the values in that tree's pages (nodes) from before the deletion. The
- * store has replaced those pages with copies, so they never change again, and any thread may read
- * them.
+ * <p>The list does not copy the deleted values. The key-value store keeps its keys in a
+ * copy-on-write tree, and the list points to the values in the <i>old tree</i>, the version from
+ * before the deletion. The store never again modifies the pages (nodes) of the old tree, so any
+ * thread may read them.
  */
 final class Deletions extends AbstractList<RecordedChange> implements RandomAccess {
     /**
@@ -56,8 +57,10 @@ final class Deletions extends AbstractList<RecordedChange> implements RandomAcce
     }
 
     /**
-     * Returns the given changes in the compact form. Returns null unless they all belong to one
-     * revision, and each deletes a key that the tree {@code before} has in the same version.
+     * Returns the given changes in the compact form, or null if they cannot be represented in it.
+     * All changes must belong to one revision and have the same {@code linkedAfter}. Each must
+     * delete a key that has not been modified since the old tree {@code before}, so that this tree
+     * has the deleted value.
      */
     static @Nullable Deletions of(List<RecordedChange> changes, KeyTree before) {
         RecordedChange first = changes.get(0);

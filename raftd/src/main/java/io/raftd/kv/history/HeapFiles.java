@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Keeps the bytes of a history of changes in the heap instead of in files. It serves programs that
- * replay a node's log and must not write to that node's disk.
+ * Stores the encoded history of changes to keys in the heap instead of in files. It is used by
+ * programs that replay a node's Raft log and must not write to that node's disk.
  */
 final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     private static final long ALLOWANCE = 64 << 20;

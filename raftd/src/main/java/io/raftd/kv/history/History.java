@@ -12,9 +12,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the changes to the keys, so that clients can watch or read keys from a past revision, and
- * decides when to drop those changes. All replicas agree on the {@link #oldest} revision of the
- * history, because the outcome of a command can depend on it.
+ * Records the changes (puts and deletions) to the keys of the key-value <i>store</i>, so that
+ * clients can watch or read keys from a past revision. It also decides when to drop those changes.
+ * All replicas agree on the {@link #oldest} revision of the history, because the outcome of a
+ * command can depend on it.
  *
  * <p>A history works in one of two ways. At first it has a {@link Ledger}, a replicated list of the
  * sizes of its revisions. Each replica then drops the oldest revisions when their total size
@@ -23,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * move the oldest revision, and snapshots leave the changes in each node's own files. A client's
  * command to drop old changes is called a <i>compaction</i>.
  *
- * <p>A node may have more or fewer changes than the cluster has agreed on
- * ({@link #oldestReadable}). It may have more, because it always keeps the newest revision, and
- * whatever its own clients ask for with {@link #retainFrom} and {@link #hold}. It has fewer if its
- * files are damaged or exceed their share of the disk.
+ * <p>The changes that this node can read ({@link #oldestReadable}) may begin before or after the
+ * agreed oldest revision. They may begin before it, because the node always keeps the newest
+ * revision, and whatever its own clients ask for with {@link #retainFrom} and {@link #hold}. They
+ * begin after it if the node's files are damaged or exceed their share of the disk.
  *
  * <p>A <i>position</i> is a byte offset in this node's files, and a <i>chunk</i> is a run of
  * changes that are written and dropped together. A <i>tombstone</i> remembers a deleted key, and
@@ -52,8 +53,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History {
     /**
-     * The feature level from which a change may <i>borrow</i> its old value: the files then do not
-     * repeat the value, but refer to the key's previous change for it.
+     * The lowest feature level at which a change may <i>borrow</i> its old value, the value that it
+     * has overwritten or deleted. The files then do not repeat that value, but refer to the key's
+     * previous change for it.
      */
     public static final int BORROWING_LEVEL = 5;
 
@@ -77,15 +79,16 @@ public final class History {
     private boolean mayBorrow;
 
     /**
-     * A new change may leave out its old value, and refer to an earlier change for it, only if that
-     * earlier change lies at or after this position. {@link #clear} raises it, so that no new
-     * change depends on those that were cleared.
+     * The lowest position from which a new change may borrow. (A change <i>borrows</i> if it leaves
+     * out its old value, and refers to the key's previous change for it.) {@link #clear} raises
+     * this position to the end of the history, so that no new change depends on a cleared one.
      */
     private long borrowsFrom;
 
     /**
-     * The oldest revision that readers needed when {@link #dropUnneeded} last searched the chunks.
-     * The search is skipped while that revision stays the same.
+     * The oldest revision that readers needed when {@link #dropUnneeded} last looked for chunks to
+     * drop. That method does not look again until the oldest needed revision changes, or
+     * {@link #check} resets this field to -1.
      */
     private long droppedFor = -1;
 
@@ -122,8 +125,9 @@ public final class History {
     private long untimedThrough;
 
     /**
-     * The time of the newest change that was <i>squeezed</i> out of the history: dropped by a trim,
-     * a size limit or a lack of space. Changes that a client's compaction has dropped do not count.
+     * The time of the newest change that was <i>squeezed</i> out of the history, which means that a
+     * trim, the ledger's size limit or a lack of disk space or heap dropped it. Changes that a
+     * client's compaction has dropped do not count.
      */
     private long squeezedMs = Long.MIN_VALUE;
 
@@ -131,8 +135,9 @@ public final class History {
     private long squeezedLimit;
 
     /**
-     * A chunk that this node dropped for lack of disk space or heap, and that other nodes may still
-     * have.
+     * A chunk that this node has dropped for lack of disk space or heap, or null. Other nodes may
+     * still have its changes. The field keeps the same chunk until the {@link #oldest} revision
+     * reaches the chunk's last revision. See {@link #evicted()} for its use.
      */
     private @Nullable Chunk evicted;
 
@@ -170,17 +175,17 @@ public final class History {
     }
 
     /**
-     * Sets a function that returns the current size of the spare heap in bytes. That size limits
-     * the tombstones, and the changes that wait to be written.
+     * Sets a function that returns the current size of the spare heap in bytes. The history limits
+     * its tombstones, and the changes that wait to be written, according to that size.
      */
     public void limitHeap(LongSupplier spare) {
         spareBytes = spare;
     }
 
     /**
-     * Sets how many bytes of the spare heap must stay free for other uses while the changes of a
-     * large deletion wait to be written. If less is free, the store must pause its writes
-     * ({@link #isCongested}).
+     * Reserves {@code bytes} of the spare heap for other uses than the history. The changes of a
+     * large deletion may pile up in the heap while they wait to be written. Before they eat into
+     * this reserve, {@link #isCongested} tells the store to pause its writes.
      */
     public void leaveSpare(long bytes) {
         leastSpare = bytes;
@@ -206,10 +211,13 @@ public final class History {
     }
 
     /**
-     * Continues a history that was recovered from the files while a snapshot was loaded. Such a
-     * history has been trimmed before, so it has no ledger.
+     * Activates a history whose changes were recovered from this node's files while a snapshot was
+     * loaded. Only a trimmed history is recovered in that way, so it gets no ledger.
      *
+     * @param storedOldest the value of {@link #oldest} that the snapshot has recorded
+     * @param storedFirstChanged the value of {@link #firstChanged} that the snapshot has recorded
      * @param from the revision from which the files have every change
+     * @param revision the store's revision in the snapshot
      */
     void resume(long storedOldest, long storedFirstChanged, long from, long revision) {
         started = true;
@@ -221,9 +229,10 @@ public final class History {
     }
 
     /**
-     * Empties the history, as is needed after a restore from a backup, and lets it begin again at
-     * {@code newOldest}. The store is at {@code revision}. Open views can still read the changes
-     * that they {@link #hold}.
+     * Empties the history, and lets it begin again at revision {@code newOldest}. That is needed
+     * when the recorded changes no longer lead to the store's content, for example after a restore
+     * from a backup. {@code revision} is the store's current revision. Open views can still read
+     * the changes that they {@link #hold}.
      */
     public void clear(long newOldest, long revision) {
         ledger = ledger == null ? null : new Ledger(ledger.limit());
@@ -269,8 +278,9 @@ public final class History {
     }
 
     /**
-     * Returns the history's size limit in bytes: the replicated limit while there is a ledger, and
-     * afterwards this node's disk space for the history. It is 0 before the history has started.
+     * Returns the history's size limit in bytes. While there is a ledger, that is the ledger's
+     * limit, which is the same on all replicas. After the first trim, it is the disk space that
+     * this node has for the history. It is 0 before the history has started.
      */
     public long limit() {
         return ledger != null ? ledger.limit() : started ? log.writer.allowance() : 0;
@@ -284,7 +294,10 @@ public final class History {
         return firstChanged;
     }
 
-    /** Returns the oldest revision from which on this node can read every change. */
+    /**
+     * Returns the oldest revision such that this node can read all of its changes and all later
+     * changes.
+     */
     public long oldestReadable() {
         return Math.max(oldestReadable, log.missingThrough() + 1);
     }
@@ -294,36 +307,43 @@ public final class History {
     }
 
     /**
-     * Returns the lowest revision from which a watch may be continued although this node no longer
-     * has all changes since then. That is possible for a watch of a single key, if the key's
-     * metadata shows that it has not changed meanwhile. It is not allowed from an earlier revision,
-     * because the watch must then be told that a client has compacted the history, or that all keys
-     * were replaced. The value is not replicated, and snapshots do not record it.
+     * Returns the lowest revision from which a watch of a single key may continue without the
+     * history. Normally a watch fails if this node no longer has all changes since the watch's
+     * revision. But a watch of a single key can continue if the key's metadata shows that the key
+     * has not changed meanwhile.
+     *
+     * <p>Two events raise this revision, because older watches must fail after them in any case.
+     * One is a compaction, since a client that compacts expects those watches to fail. The other is
+     * a call of {@link #clear}, for example after a restore from a backup has replaced all keys
+     * without recording any changes. The value is not replicated, and snapshots do not record it.
      */
     public long oldestResumable() {
         return oldestResumable;
     }
 
     /**
-     * Raises {@link #oldestResumable} to a revision, so that a watch from an earlier one is told
-     * that its changes are gone.
+     * Raises {@link #oldestResumable} to at least {@code revision}. A watch from an earlier
+     * revision then fails if this node lacks any of the changes since then, even if the watched key
+     * has not changed.
      */
     public void forbidResumingBefore(long revision) {
         oldestResumable = Math.max(oldestResumable, revision);
     }
 
     /**
-     * Notes that no key changed in a revision. A watch from that revision then misses nothing by
-     * starting at the next one, even if the history begins only there. Only the last such revision
-     * is remembered, for {@link #skipEmpty}.
+     * Records that the store's revision has advanced to {@code revision} without a change to any
+     * key. A watch from that revision can then start at the next revision without missing anything,
+     * which helps if the history begins only there. Only the revision of the latest call is
+     * remembered, and {@link #skipEmpty} uses it.
      */
     public void noteEmpty(long revision) {
         emptyRevision = revision;
     }
 
     /**
-     * Returns where a watch from {@code revision} should start: at the next revision if
-     * {@link #noteEmpty} has said that this one has no changes, and otherwise at this one.
+     * Returns the revision at which a watch from {@code revision} should start. That is
+     * {@code revision + 1} if the latest call of {@link #noteEmpty} has said that {@code revision}
+     * has no changes, and otherwise {@code revision} itself.
      */
     public long skipEmpty(long revision) {
         return revision == emptyRevision ? revision + 1 : revision;
@@ -339,8 +359,9 @@ public final class History {
     }
 
     /**
-     * Returns the size in bytes of the changes from the {@link #oldest} revision on: as the ledger
-     * counts them if there is one, and otherwise as the files hold them.
+     * Returns the size in bytes of the changes from the {@link #oldest} revision on. If there is a
+     * ledger, this is the size that the ledger counts towards its limit. Otherwise it is the size
+     * of the changes in this node's files.
      */
     public long bytes() {
         return ledger == null ? bytesFrom(oldest) : ledger.bytesFrom(oldest);
@@ -362,34 +383,40 @@ public final class History {
     }
 
     /**
-     * Returns the heap that the history takes, not counting the tombstones and the fixed buffers
-     * for new and for cached changes.
+     * Returns how many bytes of heap the history takes. That does not include the tombstones, nor
+     * the two buffers of fixed size that hold the newest changes and the changes read back from the
+     * files.
      */
     public long heapBytes() {
         return log.heapBytes() + (ledger == null ? 0 : ledger.heapBytes());
     }
 
     /**
-     * Returns about when the oldest readable change was made, or {@code nowMs} if there is none.
+     * Returns the approximate time of the oldest change that this node can read, among those from
+     * the {@link #oldest} revision on. Returns {@code nowMs} if there is no such change.
      */
     public long oldestMs(long nowMs) {
         return log.timeOf(Math.max(oldest, oldestReadable()), nowMs);
     }
 
     /**
-     * Returns the time of the newest change that a trim, a size limit or a lack of space has
-     * dropped. If that time is recent, the history is too short for its readers. Returns
-     * Long.MIN_VALUE if no change was dropped like that. It also does if the {@link #limit} has at
-     * least doubled since, because the shortage then counts as over.
+     * Returns the time of the newest change that was dropped by a trim, by the ledger's size limit,
+     * or for lack of disk space or heap. If that time is recent, the history covers too little time
+     * for its readers.
+     *
+     * <p>Returns Long.MIN_VALUE if no change was dropped for those reasons. It also returns
+     * Long.MIN_VALUE if the {@link #limit} has at least doubled since the last such drop, because
+     * the history then has space to grow again.
      */
     long squeezedMs() {
         return limit() / 2 >= squeezedLimit ? Long.MIN_VALUE : squeezedMs;
     }
 
     /**
-     * Returns a chunk that this node has dropped for lack of space although the cluster's history
-     * still includes it, or null. A leader uses it to propose a trim up to that chunk, once the
-     * chunk is old enough.
+     * Returns a chunk that this node has dropped for lack of space although it has revisions after
+     * the cluster's {@link #oldest} one. Returns null if there is none. If this node leads, it
+     * proposes a trim up to that chunk once the chunk is older than the time for which changes
+     * should be kept. The other nodes then drop those changes too.
      */
     @Nullable
     Chunk evicted() {
@@ -402,14 +429,17 @@ public final class History {
 
     /**
      * Returns what a history without a ledger adds to the store's digest, the hash by which
-     * replicas compare their states. It covers only the two revisions on which the replicas agree.
+     * replicas compare their states. The result depends only on the history's {@link #oldest} and
+     * {@link #firstChanged} revision, because the replicas may have different changes in their
+     * files.
      */
     public static long hash(long oldest, long firstChanged) {
         return new StateHash(TRIMMED_TAG).add(oldest).add(firstChanged).end();
     }
 
     /**
-     * Records a change of a key at position {@link #end}. {@code before} is null if the change
+     * Records a change of a key at position {@link #end}. {@code before} and {@code after} are the
+     * key's value and metadata before and after the change. {@code before} is null if the change
      * creates the key, and {@code after} is null if it deletes the key.
      */
     public void add(
@@ -472,9 +502,10 @@ public final class History {
     }
 
     /**
-     * Returns whether the store must pause its writes, because too many changes are waiting to be
-     * written to the files. A backlog that comes only from deletions is tolerated, as long as it
-     * leaves enough spare heap for the tombstones and for what {@link #leaveSpare} has reserved.
+     * Returns whether the store must pause applying writes, because too many changes are waiting in
+     * the heap to be written to the files. A backlog that comes only from deleting keys needs no
+     * pause while there is enough spare heap: more than twice the size of the tombstones, plus what
+     * {@link #leaveSpare} has reserved.
      */
     public boolean isCongested() {
         return log.writer.isBehind()
@@ -483,18 +514,20 @@ public final class History {
     }
 
     /**
-     * Call this before a large revision is applied, with the store's copy-on-write tree of all keys
-     * as it is then. Call it again with null when the revision is complete. If the revision's
-     * deletions have to wait for the disk, they can then point to their old values in that tree
-     * instead of keeping copies.
+     * Lends the history the store's copy-on-write tree of all keys, so that a large deletion needs
+     * less heap. Changes that delete keys and must wait for the disk can then point to the deleted
+     * values in that tree, instead of keeping copies.
+     *
+     * <p>Call this before a large revision is applied, with the tree as it is then. Call it again
+     * with null when the revision is complete.
      */
     public void shareWith(@Nullable KeyTree before) {
         log.shareWith(before);
     }
 
     /**
-     * Returns the part of {@link #heapBytes} that consists of pages (nodes) of the trees that were
-     * passed to {@link #shareWith}.
+     * Returns how many bytes the history keeps alive in the trees that were passed to
+     * {@link #shareWith}, because unwritten deletions point to values in their pages (nodes).
      */
     public long sharedBytes() {
         return log.sharedBytes();
@@ -555,8 +588,10 @@ public final class History {
     }
 
     /**
-     * Call this after the last change of a revision. If there is a ledger, it drops the oldest
-     * revisions until the rest are within the ledger's limit.
+     * Completes a revision, and must be called after its last change. If there is a ledger, the
+     * method drops the oldest revisions until the rest are within the ledger's limit. It also
+     * raises {@link #oldestReadable} past the revisions that neither the cluster nor
+     * {@link #retainFrom} asks this node to keep.
      */
     public void endRevision() {
         if (ledger != null && ledger.exceedsLimit()) {
@@ -571,16 +606,18 @@ public final class History {
 
     /**
      * Asks this node to keep the changes of {@code revision} and all later ones for its own
-     * clients, even after the cluster has dropped them. The call does not bring back changes that
-     * are gone, and the changes are still dropped if the disk has no space for them.
+     * clients, such as slow watchers, even after the cluster has dropped them. The call replaces
+     * the previous request. It does not bring back changes that are gone, and the changes are still
+     * dropped if the disk has no space for them.
      */
     public void retainFrom(long revision) {
         retainedFrom = revision;
     }
 
     /**
-     * Keeps the changes of {@code revision} and all later ones, because a view needs them. Returns
-     * the action that releases them.
+     * Keeps the changes of {@code revision} and all later ones for a view, even after the cluster
+     * has dropped them. Returns the action that releases them. The changes are still dropped if the
+     * disk has no space for them.
      */
     public Runnable hold(long revision) {
         held.merge(revision, 1, Integer::sum);
@@ -593,8 +630,8 @@ public final class History {
 
     /**
      * Returns how many bytes of heap one view may use to read ahead, that is, to fetch the old
-     * values of keys that it has not reached yet. A quarter of the spare heap that the tombstones
-     * do not use is divided among the views for that.
+     * values of keys that it has not reached yet. All views together get at most a quarter of the
+     * spare heap that remains after the tombstones, in equal parts.
      */
     long readAheadBytes() {
         return Math.max(0, spareBytes.getAsLong() - tombstones.bytes()) / 4 / (views + 1);
@@ -615,8 +652,10 @@ public final class History {
     }
 
     /**
-     * Frees the chunks and tombstones that no reader needs. Returns false if it has used up
-     * {@code quota}, the amount of work that it may do in this call, and so must be called again.
+     * Frees the chunks and tombstones that no reader needs. If the heap is short, it also forgets
+     * tombstones that readers could still use. Returns true when it is done. Returns false if it
+     * has used up {@code quota}, the amount of work that it may do in this call, and so must be
+     * called again.
      */
     public boolean reclaim(Quota quota) {
         dropUnneeded();
@@ -666,9 +705,10 @@ public final class History {
     }
 
     /**
-     * Drops the oldest chunks until the rest fit the disk and the heap, even if a reader needs
-     * them. The changes that a ledger lists are an exception, because snapshots must contain them.
-     * They are dropped only if writing fails and they no longer fit into the heap either.
+     * Drops the oldest chunks until the rest fit into the history's disk space and heap, even if a
+     * reader needs them. It spares the changes that a snapshot must contain: those that the ledger
+     * lists, and those that a snapshot is copying right now. Such changes are dropped only if
+     * writes to the files are failing and the unwritten changes no longer fit into the heap.
      */
     private void fitToDisk() {
         long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
@@ -686,7 +726,11 @@ public final class History {
         }
     }
 
-    /** Records that this many of the oldest chunks are about to be dropped for lack of space. */
+    /**
+     * Records that the oldest {@code chunks} chunks are about to be dropped for lack of space. It
+     * updates {@link #squeezedMs} and, unless an earlier chunk is still waiting for a trim,
+     * {@link #evicted}.
+     */
     private void noteEviction(int chunks) {
         Chunk last = log.chunks().get(chunks - 1);
         squeezedMs = Math.max(squeezedMs, last.lastTimeMs);

@@ -17,10 +17,12 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A summary of a long history of changes, which is stored when a snapshot is taken, so that a
- * starting node need not scan the history's files. It lists the chunks (runs of consecutive
- * changes), and the position (byte offset) of each key's last change. For a deleted key, a
- * <i>tombstone</i> holds that position. Sizes are in bytes:
+ * A summary of the <i>history</i>, the files with the recent changes (puts and deletions) to the
+ * keys of the key-value store. If the history is long, a node stores this index when it takes a
+ * snapshot, so that its next start need not scan the files. The index lists the <i>chunks</i> (runs
+ * of consecutive changes), and the <i>position</i> (byte offset in the history) of each key's last
+ * change. For a deleted key, a <i>tombstone</i> holds that position. The numbers in parentheses are
+ * sizes in bytes:
  *
  * <pre>
  *   index     = version(1) digest(8) from(8) since(8) count(4) chunk... count(8) tombstone...
@@ -30,18 +32,22 @@ import org.jspecify.annotations.Nullable;
  *   tombstone = length(2) key revision(8) position(8)
  * </pre>
  *
- * <p>The digest is the hash of the store that the index belongs to. {@code since} is the revision
- * up to which tombstones may have been forgotten. The positions at the end are those of the last
- * changes of the store's keys, in key order.
+ * <p>The digest is the hash of the store's state in the snapshot that the index belongs to. The
+ * node may have forgotten the tombstones of the keys that were deleted up to revision
+ * {@code since}. The list of positions before the checksum has one element for each key that exists
+ * in the snapshot, in key order.
  *
  * <p>A chunk is described by its range of positions, the revision and time of its first and of its
- * last change, its number of deletions, and its size in the heap. Its <i>index</i> is the number of
- * changes of its first revision that lie in earlier chunks. A change may refer to an earlier one
- * for its old value, and a chunk's <i>reach</i> is the distance from its start back to the oldest
- * change that it refers to. Only version 2 has that field, and version 2 is written only if some
- * chunk has a reach.
+ * last change, its number of deletions, and its size in the heap. The chunk's field {@code index}
+ * says how many changes of its first revision lie in earlier chunks.
  *
- * @param from the first revision from which on no change is missing from the chunks
+ * <p>A change may leave out the value that it has overwritten, and refer to an earlier change for
+ * it. A chunk's <i>reach</i> is the distance in bytes from its start back to the oldest change that
+ * it refers to in that way. Only version 2 of the format has that field, and version 2 is written
+ * only if some chunk has a reach above 0.
+ *
+ * @param from the oldest revision such that the chunks have all of its changes and all later
+ *     changes
  */
 record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
     private static final int WITHOUT_REACH = 1;
@@ -83,10 +89,10 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
     }
 
     /**
-     * Reads the index that was stored for the snapshot at log index {@code snapshot}, and sets the
-     * position of the last change in each of the {@code keys}. Returns null and changes nothing if
-     * the index is missing or damaged, belongs to a store with another digest, or has too many
-     * tombstones.
+     * Reads the index that was stored for the snapshot at log index {@code snapshot}. As a side
+     * effect, it stores in each of the snapshot's {@code keys} the position of that key's last
+     * change. Returns null and leaves the keys unchanged if the index is missing or damaged, has
+     * another digest than {@code digest}, or has too many tombstones.
      *
      * @param spareBytes the heap that the tombstones may take. If they need more, the caller scans
      *     the files instead, because a scan can keep just the newest ones.

@@ -16,7 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds the history of changes while a snapshot is loaded. There are two cases:
+ * Rebuilds the <i>history</i>, the record of recent changes (puts and deletions) to the keys, while
+ * a snapshot of the key-value store is loaded. There are two cases:
  *
  * <ul>
  *   <li>The snapshot contains the changes. Call {@link #beginCopy}, then {@link #copy} for each
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Either way, each key is <i>linked</i> to its last change: it gets that change's position (byte
  * offset) in the files. For a deleted key, a <i>tombstone</i> holds the position.
  *
- * <p>The methods may block. If the files fail, the loader warns and returns a shorter history.
+ * <p>The methods may block. If the history's files cannot be read, the loader warns, and returns a
+ * history that lacks the older changes.
  */
 public final class HistoryLoader {
 
@@ -38,8 +40,11 @@ public final class HistoryLoader {
     private long firstChanged = Long.MAX_VALUE;
 
     /**
-     * Creates a loader. {@code spareBytes} returns how much heap is still free beside the part of
-     * the state that has been loaded so far.
+     * Creates a loader.
+     *
+     * @param previous the files and buffer sizes of the history that the loaded one will replace
+     * @param spareBytes returns how many bytes of heap are still free. The result falls as more of
+     *     the snapshot is loaded.
      */
     public HistoryLoader(HistorySpace previous, LongSupplier spareBytes) {
         space = previous.forNextStore();
@@ -49,8 +54,11 @@ public final class HistoryLoader {
     }
 
     /**
-     * Starts to copy the changes out of a snapshot that contains them, and discards what the files
-     * held before.
+     * Prepares for copying the changes out of a snapshot that contains them, and deletes what the
+     * history's files held before.
+     *
+     * @param limit the history's size limit in bytes, according to the snapshot
+     * @param oldest the history's oldest revision, according to the snapshot
      */
     public void beginCopy(long limit, long oldest) {
         rewind(HistoryFiles.NO_SNAPSHOT);
@@ -58,9 +66,10 @@ public final class HistoryLoader {
     }
 
     /**
-     * Copies one change from the snapshot. A snapshot has its changes before its keys, so the keys
-     * are not loaded yet. Until they are, a tombstone remembers the position of each key's last
-     * change, even if the key was not deleted.
+     * Adds one change from the snapshot to the history. The change's position must later be stored
+     * in its key, but the key is not loaded yet, because a snapshot has its changes before its
+     * keys. So a tombstone holds the position until {@link #link} is called for the key, even if
+     * the change does not delete the key.
      */
     public void copy(
             byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
@@ -74,8 +83,10 @@ public final class HistoryLoader {
     }
 
     /**
-     * Returns the given cell (a key's value and metadata) with the position of the last change that
-     * was copied for the key. It removes the tombstone that has held that position.
+     * Links a key to its last change. Returns {@code cell}, the key's value and metadata, together
+     * with the position of the last change that {@link #copy} has added for the key. It removes the
+     * tombstone that has held that position. If the key has no tombstone, the result has no
+     * position.
      */
     public Cell link(byte[] key, Cell cell) {
         return copy.tombstones().bytes() == 0 ? cell : cell.at(copy.tombstones().take(key));
@@ -90,9 +101,10 @@ public final class HistoryLoader {
     }
 
     /**
-     * Returns the copied history, for a store that is at {@code revision}. If {@link #beginCopy}
-     * was never called, the snapshot had no history. The result is then inactive, and the files are
-     * emptied.
+     * Finishes the copying, and returns the history. {@code revision} is the store's revision in
+     * the snapshot. If {@link #beginCopy} was never called, the snapshot had no history. The method
+     * then empties the files, and returns a history that is inactive until {@link History#start} is
+     * called.
      */
     public History copied(long revision) {
         if (!copy.isStarted()) {
@@ -104,8 +116,8 @@ public final class HistoryLoader {
 
     /**
      * Recovers the history from the files, up to the mark of a snapshot, and links the keys to
-     * their last changes. It uses the {@link HistoryIndex}, a summary that may have been stored
-     * with the mark, if that is valid, and otherwise scans the files.
+     * their last changes. A summary of the history ({@link HistoryIndex}) may have been stored with
+     * the mark. If there is a valid summary, the method uses it, and otherwise it scans the files.
      *
      * @param snapshot the snapshot's log index
      * @param digest the hash of the snapshot's store, which a stored index must match
@@ -172,10 +184,11 @@ public final class HistoryLoader {
     }
 
     /**
-     * Builds the summary of the history by reading the files backwards from their end. It stops
-     * when it has all changes from revision {@code first} on and the earlier changes that hold
-     * their old values, when the heap cannot hold any more {@link Chunk} objects, or at the first
-     * change that is missing or damaged.
+     * Builds a summary of the history by reading the files backwards from their end, and links the
+     * keys on the way. Normally the scan ends when it has read all changes from revision
+     * {@code first} on, and also the earlier changes to which those refer for the values that they
+     * have overwritten. It ends sooner at a change that is missing or damaged, or when the heap
+     * cannot hold any more {@link Chunk} objects, each of which describes a run of changes.
      */
     private HistoryIndex scan(
             HistoryFiles.Extent stored,
@@ -196,9 +209,10 @@ public final class HistoryLoader {
             }
 
         } catch (IOException e) {
-            // Two failures are expected, and are not reported as damage. A change may be missing at
-            // the start of the files, because the node went on deleting old files after it took the
-            // snapshot. Or release 1.2.0 may have left the change out to save disk space.
+            // Report the failure as damage, except in two harmless cases. First, the oldest changes
+            // may be missing, because the node went on deleting old files after it took the
+            // snapshot. Second, raftd 1.2.0 deleted some changes on purpose when its disk was full,
+            // and the files say so.
             if (!(e instanceof UnreadableChange change
                     && (change.isLeftOut()
                             || change.absent && change.position < stored.certain()))) {
@@ -225,18 +239,21 @@ public final class HistoryLoader {
         final KeyTree keys;
 
         /**
-         * The first revision that readers may ask for. Earlier changes are scanned only because
-         * later ones refer to them for their old values.
+         * The oldest revision that readers may ask for. A stored change may leave out the value
+         * that it has overwritten, and refer to an earlier change for it. Changes before this
+         * revision are scanned only because later changes refer to them in that way.
          */
         final long first;
 
         /**
-         * The position back to which the scan must go, because the changes scanned so far refer to
-         * changes there for their old values. Only changes from revision {@link #first} on count.
+         * The position back to which the scan must at least go. A stored change may leave out the
+         * value that it has overwritten, and refer to an earlier change for it. This is the lowest
+         * position that is needed to read any change from revision {@link #first} on that has been
+         * scanned so far.
          */
         long needed = Long.MAX_VALUE;
 
-        /** The oldest revision from which on the backward scan has found every change. */
+        /** The oldest revision whose changes the backward scan has all found so far. */
         long from;
 
         @Nullable
@@ -270,9 +287,10 @@ public final class HistoryLoader {
         }
 
         /**
-         * Links a key to this change, unless the backward scan has already found a later change of
-         * the key. Returns false if this is the key's last change but contradicts the snapshot, for
-         * example because it wrote another value than the key has in the snapshot.
+         * Links the change's key to the change, unless the backward scan has already found a later
+         * change of that key. Returns false if the change is the key's last one but contradicts the
+         * snapshot, for example because it wrote another value than the key has in the snapshot.
+         * Returns true in all other cases.
          */
         private boolean link(RecordedChange change) {
             PackedCell live = keys.find(change.key());

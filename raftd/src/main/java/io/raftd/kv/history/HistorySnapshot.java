@@ -11,8 +11,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Captures the history of changes at the moment of a snapshot, so that another thread can write it.
- * It must be closed on the event loop.
+ * Captures the <i>history</i>, the record of recent changes to the keys of the key-value store, at
+ * the moment of a snapshot. Another thread can then write the snapshot while the store goes on
+ * changing. This object must be closed on the event loop.
  *
  * <p>Until the leader first <i>trims</i> the history (sets its oldest revision with a command), the
  * snapshot is <i>self-contained</i>: it includes the changes, which {@link #forEach} supplies.
@@ -71,9 +72,10 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Describes an empty history for a store at {@code revision}, for a snapshot that leaves the
-     * changes out. The snapshot is self-contained if and only if a full snapshot of {@code history}
-     * would be.
+     * Creates the history part of a snapshot that should have only the store's current data and no
+     * past changes. It describes an empty history that begins after {@code revision}, the store's
+     * current revision. {@link #isSelfContained} still returns the same as for an ordinary snapshot
+     * of {@code history}.
      */
     public HistorySnapshot(History history, long revision) {
         log = history.log;
@@ -96,8 +98,10 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Returns what must be added to the store's digest (the hash of its state) to get the
-     * snapshot's digest. It is 0 unless the snapshot replaces the history with an empty one.
+     * Returns what must be added to the store's digest (the hash of its state, which includes the
+     * history) to get the snapshot's digest. The result is 0 unless this object was created with
+     * {@link #HistorySnapshot(History, long)}, which describes an empty history instead of the real
+     * one.
      */
     public long digestChange() {
         return digestChange;
@@ -121,9 +125,9 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Returns whether the snapshot can be written now. If it relies on the files, it must wait
-     * until its changes have been written there, unless those writes are failing. Call this on the
-     * event loop.
+     * Returns whether the snapshot can be written now. A self-contained snapshot is always ready.
+     * Any other snapshot must wait until all changes up to its moment are in the history's files,
+     * unless the writes to those files are failing. Call this on the event loop.
      */
     public boolean isReady() {
         return selfContained || log.writer.written() >= end || log.writer.isFailing();
@@ -146,7 +150,10 @@ public final class HistorySnapshot implements AutoCloseable {
         return changes;
     }
 
-    /** Reads the changes that the snapshot contains. Any thread may call this. */
+    /**
+     * Passes the changes of a self-contained snapshot to the visitor, oldest first. Any thread may
+     * call this.
+     */
     public void forEach(Visitor visitor) throws IOException {
         try (HistoryFiles.Input input = log.space.files().open()) {
             ChangeReader reader = new ChangeReader(input, inHeap, ChangeReader.SEQUENTIAL);
@@ -176,9 +183,9 @@ public final class HistorySnapshot implements AutoCloseable {
 
     /**
      * Fsyncs the history's files, and records where they end for the snapshot at log index
-     * {@code index}. For a long history, it also stores a {@link HistoryIndex}, which spares the
-     * next start a scan of the files. A failure of either step only causes a warning, because the
-     * snapshot is valid without them.
+     * {@code index}. For a long history, it also stores a {@link HistoryIndex}, a summary that
+     * spares the next start a scan of the files. If either step fails, the method only warns,
+     * because the snapshot can be loaded without the history.
      *
      * @param digest the hash of the store's state at the snapshot
      * @param tombstones the store's recently deleted keys at the snapshot

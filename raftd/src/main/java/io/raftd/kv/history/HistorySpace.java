@@ -5,11 +5,13 @@ import io.raftd.node.port.HistoryFiles;
 import java.util.function.Consumer;
 
 /**
- * The files and the memory in which a store keeps its history of changes.
+ * The files and the memory in which a key-value store keeps its <i>history</i>, the record of
+ * recent changes (puts and deletions) to its keys.
  *
  * @param bufferBytes how much heap the newest changes may take. The cache of changes that were read
  *     back from the files may take the same amount.
- * @param warnings receives a message whenever the files fail. Any thread may call it.
+ * @param warnings receives a message when the files cannot be read or written. Any thread may call
+ *     it.
  */
 public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String> warnings) {
     /** Returns a space for a store without a data directory. */
@@ -23,9 +25,9 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * Returns the space for the store that replaces this one when a snapshot is loaded. Files on
-     * disk are handed over to the new store. If the history is kept only in the heap, the new store
-     * gets an empty space of its own.
+     * Returns the space for the new store that is built when a snapshot is loaded. Normally that is
+     * this same space, so the new store takes over the files. A space from {@link #inHeap} is not
+     * handed over: the new store gets an empty one.
      */
     HistorySpace forNextStore() {
         return files instanceof HeapFiles heap && heap.isKeeping() ? inHeap() : this;
@@ -36,10 +38,13 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * A new change may leave out its old value and refer to the key's previous change for it, but
-     * only if that change is near. This method returns the greatest allowed distance in bytes. Up
-     * to this many bytes of expired changes must stay on disk, because newer changes refer to them.
-     * So the distance is at most a sixteenth of {@code allowance}, the history's share of the disk.
+     * Returns how many bytes back a change may refer for its old value. To save space, a change may
+     * leave out the value that it has overwritten, and refer to the key's previous change for it,
+     * if that change is within this distance.
+     *
+     * <p>When old changes are dropped, up to this many bytes of them must stay on disk, because
+     * newer changes may refer to them. To keep that overhead small, the distance is at most a
+     * sixteenth of {@code allowance}, the history's share of the disk in bytes.
      */
     long borrowingDistance(long allowance) {
         return Math.min(
@@ -47,8 +52,9 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     }
 
     /**
-     * Returns the size in bytes up to which a starting node simply scans the history's files. For a
-     * longer history, each snapshot stores a {@link HistoryIndex} that replaces the scan.
+     * Returns the size in bytes up to which a history counts as short. A starting node simply scans
+     * the files of a short history. For a longer history, a summary ({@link HistoryIndex}) is
+     * stored along with each snapshot, and the node reads that instead.
      */
     long shortBytes() {
         return 16 * bufferBytes;

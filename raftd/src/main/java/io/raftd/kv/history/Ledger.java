@@ -7,10 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps account of the size and the hash of each revision in the history of changes. It is used
- * until the leader first <i>trims</i> the history, that is, sets its oldest revision with a
- * command. That command exists only from feature level 4 on (the version of the formats and
- * commands that all members have agreed to use).
+ * Keeps account of the size and the hash of each revision in the <i>history</i>, the record of
+ * recent changes to the keys of the key-value store. A ledger is used until the leader first
+ * <i>trims</i> the history, that is, sets its oldest revision with a command. That command exists
+ * only from feature level 4 on. (The feature level is the version of the formats and commands that
+ * all members have agreed to use.)
  *
  * <p>Until the first trim, the history is replicated state, so all replicas must keep exactly the
  * same changes. Each drops the oldest revisions when the sizes in its ledger exceed a limit, which
@@ -35,9 +36,10 @@ public final class Ledger {
     public static final int REVISION_BYTES = SUMS * Long.BYTES;
 
     /**
-     * For each revision, the total size, hash and number of all changes before it. Subtracting
-     * these from {@link #totals} gives the sums from that revision on. Each element of the list is
-     * a <i>page</i>, an array with the sums of {@link #PAGE_REVISIONS} revisions.
+     * Three running sums for each revision: the total size, the sum of the hashes, and the number
+     * of all changes that were added before that revision. Subtracting these from {@link #totals}
+     * gives the sums for that revision and all later ones. Each element of the list is an array
+     * with the sums of {@link #PAGE_REVISIONS} consecutive revisions.
      */
     private final List<long[]> pages = new ArrayList<>();
 
@@ -64,8 +66,9 @@ public final class Ledger {
     }
 
     /**
-     * Returns what the history's size limit and oldest revision add to the store's digest. That is
-     * all that an empty history adds.
+     * Returns what the history's size limit and oldest revision add to the store's digest. The
+     * hashes of the changes come on top of that, so for an empty history this is its whole
+     * contribution.
      */
     public static long hash(long limit, long oldest) {
         return new StateHash(HISTORY_TAG).add(limit).add(oldest).end();

@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks, when a history is recovered from its files, which changes still have their old values. A
- * change may <i>borrow</i> its old value: the files then have that value only as the new value of
- * the key's previous change, the <i>lender</i>.
+ * Checks which changes can still be read in full when the <i>history</i>, the record of recent
+ * changes to keys, is recovered from its files. A change records the key's old and new value, but
+ * may <i>borrow</i> the old one: the files then have that value only as the new value of the key's
+ * previous change, the <i>lender</i>.
  *
  * <p>The recovered history is a list of chunks, which are runs of consecutive changes. A lender
  * inside those chunks is known to exist. A lender before the first chunk may have been deleted, so
@@ -32,10 +33,12 @@ final class LenderCheck {
     record Result(List<Chunk> chunks, long needs, long lostThrough) {}
 
     /**
-     * Prepares a check of the chunks that were found, which end at position {@code end}. Readers
-     * never ask for revisions before {@code firstWanted}: those changes are kept only as lenders,
-     * so the check does not try to read their own lenders, and treats any that lie before the first
-     * chunk as gone.
+     * Prepares a check of the recovered chunks {@code found}.
+     *
+     * @param end the position (byte offset) at which the history ends
+     * @param firstWanted the oldest revision that readers may ask for. Older changes are kept only
+     *     as lenders. If such an older change itself borrows from before the first chunk, the check
+     *     does not try to read its lender, and simply counts that lender as gone.
      */
     LenderCheck(List<Chunk> found, long end, long firstWanted) {
         chunks = new ArrayList<>(found);
@@ -63,8 +66,9 @@ final class LenderCheck {
     }
 
     /**
-     * Returns whether every change in the chunk at an index has its lender. If not, the chunk is
-     * split after the last change that lacks its lender, so that the later changes stay usable.
+     * Returns whether the chunk at an index has no change whose lender is gone. If it has such
+     * changes, and usable changes follow the last of them, the method splits the chunk in two at
+     * that point, so that the usable changes form a chunk of their own.
      */
     private boolean hasAllLenders(int chunk, ChangeSource sequential, ChangeSource scattered)
             throws UnreadableChange {

@@ -7,19 +7,22 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the values that keys had at an old revision, for one reader. It finds them in the
- * history of changes, whose newest part is in the heap and the rest in files.
+ * Looks up the values that keys had at one past revision, called "the revision" below. An instance
+ * serves one <i>reader</i>, such as a client's scan of a range of keys at that revision. It finds
+ * the values in the <i>history</i>, the record of recent changes to keys, whose newest part is in
+ * the heap and the rest in files.
  *
- * <p>A read from the files is slow, so each one also fetches the values of the keys that the reader
- * will ask for next. The number of those keys doubles with each read, up to {@link #MAX_KEYS}.
+ * <p>A read from the files is slow, so each read also fetches the values of the keys that the
+ * reader will ask for next. The number of those extra keys doubles with each search, up to
+ * {@link #MAX_KEYS}.
  */
 public final class OldValues {
     private static final int MAX_KEYS = 1024;
     private static final int MAX_VALUE_BYTES = 128 << 10;
 
     /**
-     * How much work one search of the files may do before other readers get their turn. It is a
-     * multiple of {@link Quota#KEY}, the cost of visiting one key.
+     * How much work one read from the files may do before other readers get their turn. It is the
+     * work of visiting 2048 keys.
      */
     private static final long READ_WORK = 2048L * Quota.KEY;
 
@@ -36,28 +39,35 @@ public final class OldValues {
     private boolean failed;
 
     /**
-     * Whether the reader serves a client's read. Otherwise it serves a Raft log entry that is being
-     * applied, such as a transaction that reads at an old revision.
+     * Whether the reader is a client's read request. If false, the reader is a Raft log entry that
+     * is being applied, such as a transaction that reads at an old revision.
      */
     private boolean forClient;
 
     /**
-     * Tells which keys the reader will ask for next, so that they can be fetched in the same read.
+     * Tells which keys the reader will ask for next, so that their old values can be fetched in the
+     * same read from the files.
      */
     public interface Upcoming {
         /**
-         * Looks at about {@code keys} of the reader's next keys. Each one that has changed since
-         * the old revision is passed to {@code to}, with the position of its last change in the
-         * history. The work of looking is charged to {@code quota}, the reader's budget of work.
+         * Reports those of the reader's next keys that have changed since the revision. The other
+         * keys need no search, because their current value is the answer.
+         *
+         * @param keys roughly how many keys to look at. The method may look at more if the keys are
+         *     unchanged, and at fewer if they are long.
+         * @param to receives each changed key, and the position (byte offset) of that key's last
+         *     change in the history
+         * @param quota the reader's budget of work, from which the work of looking ahead is
+         *     deducted
          */
         void changed(int keys, ObjLongConsumer<byte[]> to, Quota quota);
     }
 
     /**
-     * Creates a reader of the values at {@code revision}.
+     * Creates an instance that looks up values at {@code revision}.
      *
-     * @param base the store's revision just before it was last restored from a backup, or 0. A
-     *     key's metadata ({@link Cell}) stores its create and mod revision relative to it: the real
+     * @param base the key-value store's revision just before it was last restored from a backup, or
+     *     0. The create and mod revision in a key's metadata ({@link Cell}) are relative: the real
      *     revision is {@code base} plus the stored one. {@code revision} is not relative.
      */
     public OldValues(History history, long revision, long base) {
@@ -67,17 +77,18 @@ public final class OldValues {
     }
 
     /**
-     * Marks this reader as serving a client. Its reads from the files then queue behind the reads
-     * that are needed to apply a Raft log entry, because such an entry holds up all writes while it
-     * waits.
+     * Gives this reader's reads from the files a low priority, because it serves a client's read
+     * request. Reads that are needed to apply a Raft log entry then go first, because all later
+     * writes must wait for that entry.
      */
     public void yieldToEntries() {
         forClient = true;
     }
 
     /**
-     * Keeps the history from dropping the changes that this reader needs, and returns the action
-     * that releases them. It also marks the reader as serving a client.
+     * Asks the history to keep the changes that this reader needs, and returns the action that
+     * releases them. Only readers that serve a client call this, so it also calls
+     * {@link #yieldToEntries}.
      */
     public Runnable hold() {
         yieldToEntries();
@@ -97,9 +108,9 @@ public final class OldValues {
     }
 
     /**
-     * Returns the heap that the last search holds. Returns 0 while all changes after the revision
-     * are in the heap anyway, because the search then refers to values that are already counted,
-     * and holds no copies.
+     * Returns how many bytes of heap the keys and values of the latest search take. Returns 0 while
+     * the history has all changes after the revision in the heap. The search then holds no copies,
+     * but only refers to values that count towards the history's own heap.
      */
     public long heapBytes() {
         return heapBytes > 0 && history.isCold(revision + 1) ? heapBytes : 0;
@@ -109,11 +120,11 @@ public final class OldValues {
      * Searches for the old value of a key that has changed since the revision. {@code newest} is
      * the position (byte offset) of the key's last change in the history.
      *
-     * <p>Returns true if {@link #cell} now has the answer. It returns false if the files must be
-     * read first, or if it has used up {@code quota}, the amount of work that the caller may do in
-     * its current run on the event loop. If the files must be read, it ends that run with
-     * {@link Quota#await}. After false, call it again in the next run, unless {@link #isLost} is
-     * true.
+     * <p>Returns true if {@link #cell} now has the answer. After false, the caller should give up
+     * if {@link #isLost} is true, and otherwise call this method again in its next run on the event
+     * loop. Either the search has used up {@code quota}, the amount of work that the caller may do
+     * in its current run, or the files must be read first. In the second case, this method calls
+     * {@link Quota#await}, so that the next run begins when the read is done.
      */
     public boolean find(byte[] key, long newest, Upcoming upcoming, Quota quota) {
         if (reading || isLost()) {

@@ -11,9 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs reads of the history's files on a worker thread, in the order of their arrival unless one is
- * urgent. Only one read is in progress at a time. That limits the memory that results take: whoever
- * asked for one can usually use and release it before the next read is done.
+ * Runs reads of the files that hold the history of changes to keys. The reads run on a worker
+ * thread in the order of their arrival, except that an urgent read goes first. Only one read is in
+ * progress at a time. That limits the memory that the results take, because a caller can usually
+ * use and release its result before the next read is done.
  */
 final class ReadQueue {
     private final Supplier<HistoryFiles.Input> files;
@@ -24,9 +25,10 @@ final class ReadQueue {
     private boolean busy;
 
     /**
-     * A read that runs on the worker thread. Both sources have the same changes: {@code sequential}
-     * reads large blocks and suits consecutive changes, while {@code scattered} reads small blocks
-     * and suits changes that lie far apart.
+     * A read that runs on the worker thread. It can look up any change through either of its two
+     * arguments, which differ only in speed. {@code sequential} reads large blocks and suits
+     * consecutive changes, while {@code scattered} reads small blocks and suits changes that lie
+     * far apart.
      */
     interface Read<T> {
         T run(ChangeSource sequential, ChangeSource scattered) throws UnreadableChange;

@@ -6,23 +6,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put or deletion of one key, as the history of changes records it. The history's files hold it
- * in one of several encodings ({@code format}). One of them leaves out the old value, because the
- * key's previous change has the same bytes as its new value.
+ * One put or deletion of one key, as recorded in the <i>history</i>, the list of recent changes
+ * that a node keeps in files. A change has the key's old value and its new value. The files hold it
+ * in one of several encodings ({@code format}). The encoding {@link ChangeFormat#BORROWING} leaves
+ * out the old value, because the key's previous change has the same bytes as its new value.
  *
  * @param position the byte offset at which the change starts in this node's history
  * @param length the number of bytes that the change takes in the files
  * @param index how many changes of the same revision come before this one
- * @param logIndex the Raft log entry that made the change, or 0 if the change was copied from a
- *     snapshot, which does not record that
+ * @param logIndex the index of the Raft log entry that made the change, or 0 if the change was
+ *     copied from a snapshot, which does not record that index
  * @param timeMs when the change was made, on the replicated clock that all members share (the
  *     cluster time)
  * @param previous the position of the key's previous change, or {@link Cell#NOWHERE} if there is
  *     none or it is unknown
- * @param linkedAfter the revision after which {@code previous} is reliable. A node remembers where
- *     a deleted key's last change is only for a while. When it recorded this change, it may have
- *     forgotten the deletions up to this revision. So if this key was deleted by then,
- *     {@code previous} may be NOWHERE instead of the position of that deletion.
+ * @param linkedAfter the revision up to which the node may have forgotten its deleted keys when it
+ *     recorded this change. If this change creates a key again that was deleted at or before that
+ *     revision, {@code previous} may be NOWHERE instead of the position of the deletion.
  * @param before the key's value and metadata before the change, or null if it did not exist
  * @param after the key's value and metadata after the change, or null if it was deleted
  * @param absentBytes the length of the old value if the files left it out and {@link #completed}
@@ -59,8 +59,9 @@ public record RecordedChange(
     }
 
     /**
-     * Returns the lowest position that a reader of this change needs: that of the key's previous
-     * change if the files have the old value only there, and otherwise this change's own.
+     * Returns the lowest position that must still be in the files for this change to be read in
+     * full. If the change is stored without its old value, that is the position of the key's
+     * previous change. Otherwise it is this change's own position.
      */
     long needs() {
         return format == ChangeFormat.BORROWING ? previous : position;
@@ -89,8 +90,8 @@ public record RecordedChange(
     }
 
     /**
-     * Returns whether the old value has yet to be fetched and the key is in {@code keys}. A null
-     * range contains no key.
+     * Returns whether this change belongs to one of the {@code keys} and still lacks its old value,
+     * which {@link #completed} can fetch. Returns false if {@code keys} is null.
      */
     boolean isIncompleteIn(@Nullable KeyRange keys) {
         return keys != null && absentBytes > 0 && keys.contains(key);

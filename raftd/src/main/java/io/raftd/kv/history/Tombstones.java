@@ -15,17 +15,18 @@ import org.jspecify.annotations.Nullable;
  * deletion in the history of changes, so that a read at an older revision can still find the key
  * and its value.
  *
- * <p>When memory is short, tombstones are forgotten early. Reads at the revisions before those
- * deletions then fail, but watches are not affected, because they need no tombstones. Forgetting
- * usually just raises {@link #since}, the revision up to which tombstones no longer count, and
- * {@link #sweep} frees the memory later, a little at a time.
+ * <p>When memory is short, tombstones are <i>forgotten</i> while the history still has their
+ * deletions. Reads at the revisions before those deletions then fail, but watches are not affected,
+ * because they need no tombstones. Forgetting usually just raises {@link #since}, the revision up
+ * to which tombstones no longer count. {@link #sweep} frees their memory later, a little at a time.
  */
 public final class Tombstones {
     private static final byte[] NOTHING = {};
 
     /**
-     * How many tombstones {@link #sweep} examines for each one that is forgotten. The tombstones
-     * are ordered by key and not by age, so it has to search for the forgotten ones.
+     * How many tombstones {@link #sweep} examines for each tombstone that has been forgotten. The
+     * tombstones are ordered by key and not by age, so the sweep has to search among all of them
+     * for the forgotten ones.
      */
     private static final int SWEEP_RATE = 4;
 
@@ -41,9 +42,9 @@ public final class Tombstones {
     private long toSweep;
 
     /**
-     * Returns a read-only copy that later changes do not affect. The copy shares its memory with
-     * this object's copy-on-write tree. When the caller is done with the copy, it must call
-     * {@link KeyTree#unpin} on the copy's {@link #tree}.
+     * Returns a read-only copy of the tombstones, which later changes to this object do not affect.
+     * The copy is cheap, because it shares the nodes of this object's copy-on-write tree. When the
+     * caller is done with the copy, it must call {@link KeyTree#unpin} on the copy's {@link #tree}.
      */
     public Tombstones pin() {
         Tombstones copy = new Tombstones();
@@ -54,10 +55,10 @@ public final class Tombstones {
     }
 
     /**
-     * Returns the tombstones as a tree of the deleted keys. The tree is of the same type as that of
-     * the live keys, so the fields of a key's metadata are reused: the create revision holds the
-     * revision of the deletion, and the version holds the revision at which the key had been
-     * created, or 0 if that is unknown.
+     * Returns the tombstones as a tree of the deleted keys. The class {@link KeyTree} is designed
+     * for live keys, so two fields of a key's metadata have another meaning here. The field "create
+     * revision" holds the revision at which the key was deleted. The field "version" holds the
+     * revision at which the key had been created, or 0 if that is unknown.
      */
     public KeyTree tree() {
         return tree;
@@ -131,8 +132,9 @@ public final class Tombstones {
     }
 
     /**
-     * Frees the memory of forgotten tombstones. Returns false if it has used up {@code quota}, the
-     * amount of work that it may do in this call, before the sweep was done.
+     * Frees the memory of forgotten tombstones. Returns true when it is done. Returns false if it
+     * has first used up {@code quota}, the amount of work that it may do in this call, and so must
+     * be called again.
      */
     boolean sweep(Quota quota) {
         while (toSweep > 0 && bytes > 0) {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.Serial;
 
 /**
- * Thrown if a change cannot be read from the history's files, because it is missing or damaged, or
- * because the disk reports an error.
+ * Thrown if a change (a put or deletion of a key) cannot be read from the files that hold the
+ * history of changes. The change is missing or damaged, or the disk reports an error.
  */
 final class UnreadableChange extends IOException {
     @Serial
@@ -38,17 +38,18 @@ final class UnreadableChange extends IOException {
     }
 
     /**
-     * Returns whether the change is missing because release 1.2.0 dropped it on purpose. If so, the
-     * failure is no sign of damage to the files. When a node of that release had a full disk, it
-     * deleted its oldest changes, and kept only those that held the old values of later changes.
+     * Returns whether the change is missing because raftd 1.2.0 deleted it on purpose, so that the
+     * failure is no sign of damage. When a node of that release had a full disk, it deleted its
+     * oldest changes, except those that {@linkplain #neededBy later changes needed}.
      */
     boolean isLeftOut() {
         return leftOut;
     }
 
     /**
-     * Records that the change was being read because a later change, at {@code revision}, refers to
-     * it for its old value. Returns this exception.
+     * Records why the unreadable change was being read, and returns this exception. A later change
+     * of the same key, at {@code revision}, is stored without the value that it has overwritten,
+     * and refers to the unreadable change for that value.
      */
     UnreadableChange neededBy(long revision) {
         borrower = revision;
@@ -56,8 +57,9 @@ final class UnreadableChange extends IOException {
     }
 
     /**
-     * Returns the revision of the later change that needed this one for its old value, or -1 if
-     * this change was read for its own sake.
+     * Returns the revision that was passed to {@link #neededBy}: that of the later change which
+     * needed a value from the unreadable change. Returns -1 if the unreadable change was read for
+     * its own sake.
      */
     long borrower() {
         return borrower;
