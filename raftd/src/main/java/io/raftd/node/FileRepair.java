@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>The node <i>rewrites</i> its hard state (term and vote) and its lost log segments, with the
  *       entries that it still has in memory. Writes to the log have to wait only during this step.
- *   <li>If older entries were only in the lost files, the log now has a <i>gap</i>. If so, or if
- *       the snapshot is lost, the node takes a new snapshot.
+ *   <li>If older entries were only in the lost files, they are now missing between the snapshot and
+ *       the log. They form a <i>gap</i>. If there is a gap, or if the snapshot is lost, the node
+ *       takes a new snapshot.
  *   <li>It compacts the log up to the end of the gap.
  * </ol>
  *
@@ -32,20 +33,22 @@ import org.jspecify.annotations.Nullable;
  * segment with the entries 900 to 1000, and accepts writes again. The entries 501 to 899 are the
  * gap, so it takes a snapshot at index 1000 or later. From then on, it can restart safely.
  *
- * <p>No snapshot can cover a gap with entries that the node has not applied. If the gap has such
- * entries, the node <i>abandons</i> its log: it saves what it has applied in a snapshot and stops,
- * so that it can fetch the missing entries from the leader after its next start.
+ * <p>A snapshot can cover only entries that the node has applied. If the gap has entries that are
+ * not applied yet, the node <i>abandons</i> its log. It saves what it has applied in a snapshot and
+ * stops, so that it can fetch the missing entries from the leader after its next start.
  *
- * <p>If the files are still unusable after the first step, that step is repeated: three times in
- * all without a pause, and then with growing pauses ({@link RepairAttempts}). The repair counts as
- * <i>stuck</i> once those pauses begin, or if the disk is full or snapshots keep failing.
+ * <p>If a check finds the files unusable again after the first step, that step is repeated. The
+ * first three attempts follow each other at once, and later attempts wait for growing pauses
+ * ({@link RepairAttempts}). The repair counts as <i>stuck</i> once those pauses begin, or if the
+ * disk is full or snapshots keep failing.
  */
 final class FileRepair {
     private static final int NAMED_FILES = 3;
 
     /**
-     * How many snapshots must fail before the repair counts as stuck. One failure is not enough,
-     * because that snapshot's file may have been deleted along with the others.
+     * How many attempts to take a snapshot must fail before the repair counts as stuck. One failure
+     * is not enough, because the program that deleted the lost files may also have deleted the file
+     * of a snapshot that was just being written.
      */
     private static final int SNAPSHOT_ATTEMPTS = 2;
 
@@ -56,8 +59,8 @@ final class FileRepair {
     private final Supplier<LostFiles.Listener> listener;
 
     /**
-     * Descriptions of the first few files that were lost since the directory was last intact, for
-     * the message to the operator.
+     * For each of the first few files that were lost since the directory was last intact, a text
+     * that says what has happened to it. The texts go into the message to the operator.
      */
     private final Set<String> losses = new LinkedHashSet<>();
 
@@ -69,14 +72,15 @@ final class FileRepair {
     private boolean diskFull;
 
     /**
-     * Whether the last check found the files unusable although all immediate attempts to rewrite
-     * them were used up. The repair is then stuck, and further attempts wait for a pause.
+     * Whether rewriting the files does not seem to help: the last check found them unusable
+     * although the node has already rewritten them three times or more in a row. The repair then
+     * counts as stuck, and the node pauses before each further attempt.
      */
     private boolean futile;
 
     /**
-     * Whether the node has been told to stop. The next rewrite then starts at once, without the
-     * usual pause after failed attempts.
+     * Whether the node has been told to stop, and should try once more to rewrite its files before
+     * it exits. That rewrite starts at once, without the usual pause after failed attempts.
      */
     private boolean lastChance;
 
@@ -131,8 +135,9 @@ final class FileRepair {
     }
 
     /**
-     * Takes the next step of the repair, if one is due. Call this in each turn of the event loop,
-     * after Raft's writes of that turn have been queued for the disk.
+     * Takes the next step of the repair, if one is due. Call this in each iteration of the event
+     * loop, after the writes that Raft has asked for in that iteration have been queued for the
+     * disk.
      */
     void turn() {
         long now = disk.watch().now();
@@ -154,12 +159,13 @@ final class FileRepair {
     private void rewritten(long first) {
         diskFull = first == 0;
         if (diskFull) {
-            // A full disk does not count as a failed attempt. So every check leads to another
-            // rewrite without a pause, and the repair continues as soon as there is space.
+            // The rewrite failed because the disk is full. Do not count that as a failed attempt,
+            // so that no pauses begin. Every check then leads to another rewrite, and the repair
+            // continues as soon as there is space.
             rewrites.reset();
         } else {
-            // Have the snapshot verified. Whatever damaged the log may have damaged the snapshot
-            // too, and the next start depends on it.
+            // Ask for the newest snapshot file to be verified. Whatever damaged the log may have
+            // damaged that file too, and the node's next start depends on it.
             snapshots.doubt();
         }
         intactFrom = Math.max(intactFrom, first);
@@ -238,9 +244,10 @@ final class FileRepair {
     }
 
     /**
-     * Returns which files a restart would find lost if the node stopped now. That is the
-     * {@link #status}, except that a damaged snapshot whose replacement has just failed also counts
-     * as a stuck repair.
+     * Returns which files the node's next start would find lost if the node stopped now. Normally
+     * that is the {@link #status}. But the status does not cover a snapshot that was found damaged
+     * outside the regular checks. If the node needs a new snapshot and the last attempt to take one
+     * has just failed, this method reports a stuck repair even if the status shows no loss.
      */
     LostFiles unsaved() {
         String failure = snapshots.recentFailure();
@@ -258,9 +265,10 @@ final class FileRepair {
     }
 
     /**
-     * Rejects an input if the node {@link #isWithdrawn}: a Raft message is dropped, and a write or
-     * a membership change is refused. Returns true if it rejected the input, which the caller must
-     * then not process.
+     * Rejects an input of the event loop if the node {@link #isWithdrawn}. A Raft message is
+     * dropped, and a write or a membership change is answered with a refusal. Other inputs are
+     * never rejected. Returns true if the input was rejected, and the caller must then not process
+     * it.
      */
     boolean turnsAway(Input input) {
         if (!isWithdrawn()) {

@@ -18,8 +18,8 @@ public record LostFiles(Stage stage, String text) {
         /** The node is rewriting the lost files from its memory. */
         REWRITING,
         /**
-         * Rewriting the files keeps failing, for example because the disk is full. The node accepts
-         * no new log entries, and keeps trying.
+         * The repair makes no progress, for example because the disk is full. The node accepts no
+         * new Raft log entries, and keeps trying to repair the files.
          */
         STUCK,
         /**
@@ -31,8 +31,9 @@ public record LostFiles(Stage stage, String text) {
          */
         NEEDS_COMPACTION,
         /**
-         * The data directory is gone, or its identity file, which says which node and cluster it
-         * belongs to. The node takes no part in its cluster.
+         * The data directory is gone, or the identity file in it is gone or unusable. That file
+         * says which node and cluster the directory belongs to. The node takes no part in its
+         * cluster.
          */
         DIRECTORY,
         /**
@@ -66,9 +67,9 @@ public record LostFiles(Stage stage, String text) {
         default void changed(LostFiles lost) {}
 
         /**
-         * Reports files that another program had put into the log's directory, such as copies of
-         * segment files that logrotate has made. The node has moved them away, because its next
-         * start would fail if it found them there.
+         * Reports that the node has moved files of another program out of the directory of its Raft
+         * log, because its next start would fail if it found them there. An example is a copy of a
+         * log segment that logrotate has made. {@code strays} are the names of the moved files.
          */
         default void setAside(List<String> strays) {}
     }

@@ -16,10 +16,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves backups straight from the memory of a node that cannot store a snapshot, because it has
- * lost its files. It captures a read-only view of the state machine, and encodes the parts of a
- * snapshot from that view as clients ask for them. It keeps one such view at a time, for as long as
- * clients read it.
+ * Serves backups straight from the memory of a node that has lost its files. Normally a client
+ * makes a backup by downloading a snapshot file in parts, but such a node cannot store a snapshot.
+ * So this class captures a read-only view of the state machine, and encodes each part of the
+ * snapshot from that view when a client asks for it. It keeps one view at a time, and releases the
+ * view when clients have stopped reading it or a client needs a newer one.
  */
 final class MemoryBackup {
     private final SnapshotStore store;
@@ -49,10 +50,10 @@ final class MemoryBackup {
     }
 
     /**
-     * Makes {@link #read} decline all requests until a client next asks for a backup from memory
-     * ({@link #take}). Call this when a backup is served from a snapshot on disk instead. That
-     * snapshot may have the same index as the backup in memory but different bytes, so a client
-     * must not get parts of both.
+     * Stops serving the backup in memory: {@link #read} returns false until the next call of
+     * {@link #take}. Call this when the node offers a client a snapshot on disk as its backup. That
+     * snapshot may have the same index and term as the backup in memory but different bytes, and
+     * the client must not get parts of both.
      */
     void supersede() {
         superseded = true;
@@ -106,8 +107,10 @@ final class MemoryBackup {
     }
 
     /**
-     * Answers a request for a part of the backup in memory, and returns true. Returns false without
-     * answering if there is no such backup, or if the request is for another snapshot or an invalid
+     * Handles a client's request for a part of the backup in memory, and returns true. The client
+     * then gets the part, or a refusal if too many reads are in progress or the read fails. Returns
+     * false and leaves the request to the caller if there is no backup in memory, if
+     * {@link #supersede} has disabled it, or if the request names another snapshot or an invalid
      * offset.
      */
     boolean read(Input.ReadSnapshot request) {

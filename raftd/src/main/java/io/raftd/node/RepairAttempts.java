@@ -1,11 +1,11 @@
 package io.raftd.node;
 
 /**
- * Decides when to retry a repair of a node's files that keeps failing, for example because the new
- * files are as unreadable as the old ones. The first {@value #AT_ONCE} attempts follow each other
- * at once. Each later one waits for a pause, which doubles from a second to five minutes. The
- * attempts never end, because the fault may pass, and the node may have the only copy of its data
- * in memory. Times are in ns.
+ * Decides when a node should try again to rewrite its lost or damaged files from its memory. Such a
+ * repair can fail repeatedly, for example because the new files are as unreadable as the old ones.
+ * The first {@value #AT_ONCE} attempts follow each other at once. Each later attempt comes after a
+ * pause, which starts at one second and doubles up to five minutes. The attempts never end, because
+ * the fault may pass, and the node may have the only copy of its data in memory. Times are in ns.
  */
 final class RepairAttempts {
     private static final int AT_ONCE = 3;
@@ -24,7 +24,7 @@ final class RepairAttempts {
         }
     }
 
-    /** Forgets the attempts, so that the next needs no pause. */
+    /** Forgets all earlier attempts, so that the next {@value #AT_ONCE} attempts need no pause. */
     void reset() {
         attempts = 0;
         pause = 0;

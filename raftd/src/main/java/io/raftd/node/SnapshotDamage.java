@@ -5,19 +5,21 @@ import io.raftd.raft.model.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks damage to a node's newest snapshot file, and the alarm that reports it. The state in the
- * node's memory is still valid, so the node replaces the file with a new snapshot. The alarm stays
- * for an hour after that, because a disk that has damaged one file may damage another. If each new
- * snapshot is damaged too, the node pauses for longer and longer before it takes the next one
- * ({@link RepairAttempts}).
+ * Tracks whether a node's newest snapshot file is damaged, and provides the text of the
+ * <i>alarm</i>, the warning that the node shows to the operator about it. The state in the node's
+ * memory is still valid, so the node replaces a damaged file with a new snapshot. The alarm stays
+ * for an hour after the replacement, because a disk that has damaged one file may damage another.
+ * If each new snapshot is damaged too, the node pauses for longer and longer before it takes the
+ * next one ({@link RepairAttempts}).
  */
 final class SnapshotDamage {
     /** For how long the alarm stays after the snapshot was replaced, in ns. */
     static final long ALARM_TIME = 3_600_000_000_000L;
 
     /**
-     * If no new damage is found for this long after a replacement, in ns, the replacement counts as
-     * a success, and the next one needs no pause.
+     * For how long a new snapshot must stay free of damage before the replacement counts as a
+     * success, in ns. After a success, earlier failures are forgotten, so the next damaged snapshot
+     * is replaced without a pause.
      */
     private static final long TRIAL_TIME = 60_000_000_000L;
 
@@ -43,9 +45,10 @@ final class SnapshotDamage {
     }
 
     /**
-     * Returns whether the replacement of a damaged snapshot must still wait, because several
-     * earlier replacements were damaged too. Call this in each turn of the event loop, because it
-     * also resets the pauses once {@link #TRIAL_TIME} has passed without damage.
+     * Returns whether the node must still wait before it replaces a damaged snapshot, because
+     * several earlier replacements were damaged too. Call this in each iteration of the event loop,
+     * even if no snapshot is damaged. The method also forgets the earlier replacements once
+     * {@link #TRIAL_TIME} has passed without damage.
      */
     boolean pauses(long now) {
         if (damaged == null && now - mendedAt >= TRIAL_TIME) {
@@ -55,16 +58,18 @@ final class SnapshotDamage {
     }
 
     /**
-     * Lets the next replacement begin without a pause. Call this if the node could not restart
-     * without a new snapshot.
+     * Lets the next replacement of a damaged snapshot begin at once, even if earlier replacements
+     * have failed. Call this when a new snapshot is urgent, for example because the node is about
+     * to stop and could not start again without one.
      */
     void hurry() {
         hurried = true;
     }
 
     /**
-     * Records that the node has a valid snapshot again. If that replaces a damaged one, the alarm
-     * stays for another {@link #ALARM_TIME} and then ends.
+     * Records that the node has a new snapshot. If the previous snapshot was damaged, this counts
+     * as an attempt to replace it, and the alarm stays for another {@link #ALARM_TIME}. Otherwise
+     * the call has no effect.
      */
     void replaced(long now) {
         if (damaged != null) {
