@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param losses for each lost file that has not been rewritten yet, its name and what has happened
  *     to it
  * @param lostSnapshot the newest snapshot if its file is lost, otherwise null
- * @param strays files of other programs, such as copies of segment files that logrotate has made,
- *     that the check has moved out of the log's directory, because the node's next start would fail
- *     if it found them there
+ * @param strays the names of other programs' files that the check has moved out of the directory of
+ *     the Raft log, because the node's next start would fail if it found them there. An example is
+ *     a copy of a log segment that logrotate has made.
  */
 public record FileCheck(
         Verdict verdict,
@@ -37,21 +37,22 @@ public record FileCheck(
          */
         NEEDS_SNAPSHOT,
         /**
-         * The log or the hard state (term and vote) is lost. Or the identity file, which says which
-         * node and cluster the directory belongs to, is still there but is damaged or unreadable.
-         * Nothing can be read or stored until {@link StorageRepair#rewrite} has rewritten it from
-         * memory.
+         * The node must rewrite files from its memory with {@link StorageRepair#rewrite}, and
+         * cannot read or store anything until then. There are two possible causes. Either the Raft
+         * log or the hard state (term and vote) is lost. Or the identity file, which says which
+         * node and cluster the directory belongs to, still exists but is damaged or unreadable.
          */
         NEEDS_REWRITE,
         /**
-         * The data directory is gone, or its identity file was deleted or replaced, or is still
-         * unreadable after it was rewritten. The node must write nothing to that path, because it
-         * cannot know who else uses it now.
+         * The node can no longer tell that the data directory is its own, and must write nothing to
+         * that path, because another node may use it now. Either the directory is gone, or its
+         * identity file (which names its node and cluster) was deleted or replaced, or that file is
+         * still unreadable after it was rewritten.
          */
         DIRECTORY_LOST,
         /**
          * The data directory is no longer at its path, but still exists elsewhere. The node must
-         * write nothing until it is back.
+         * write nothing until the directory is back at its path.
          */
         DIRECTORY_MOVED,
         /**
@@ -65,7 +66,10 @@ public record FileCheck(
         }
     }
 
-    /** Returns whether the log and the hard state can be used. */
+    /**
+     * Returns whether the node can go on reading and writing its Raft log and its hard state (term
+     * and vote).
+     */
     public boolean isUsable() {
         return verdict == Verdict.INTACT || verdict == Verdict.NEEDS_SNAPSHOT;
     }
