@@ -52,10 +52,10 @@ final class DirectoryGuard {
     private final KnownFile root;
 
     /**
-     * The segment files that the log had before it was rewritten. Those that the rewritten log no
-     * longer uses are not deleted at once, because they may have the only copy of entries between
-     * the snapshot and the log's new start. They are deleted once a new snapshot covers those
-     * entries.
+     * The names of the segment files that the log had before it was rewritten. The rewritten log
+     * may no longer use some of these files. But they may have the only copy of the entries between
+     * the snapshot and the log's new start, so they are deleted only once a new snapshot covers
+     * those entries.
      */
     private final Set<String> stranded = new HashSet<>();
 
@@ -66,8 +66,9 @@ final class DirectoryGuard {
     private boolean identityRewritten;
 
     /**
-     * Creates a guard. {@code files} and {@code disk} give access to the same directory: the first
-     * throws IOExceptions, and the second throws unchecked {@link StorageFailure}s instead.
+     * Creates a guard. {@code files} and {@code disk} give access to the same data directory, and
+     * differ in how they fail: {@code files} throws IOExceptions, and {@code disk} throws unchecked
+     * {@link StorageFailure}s.
      */
     DirectoryGuard(
             DataFiles files,
@@ -119,9 +120,10 @@ final class DirectoryGuard {
     }
 
     /**
-     * Checks the directory itself and its identity file. Returns what is wrong, or null if both are
-     * intact. It fences the directory if either is gone, or if the identity file is unreadable even
-     * after a rewrite. Otherwise it lifts the fence.
+     * Checks the data directory itself and its identity file. Returns what is wrong, or null if
+     * both are intact. The method fences the directory if the directory or the identity file is
+     * gone or replaced, or if that file is still unreadable after a rewrite. Otherwise it lifts any
+     * earlier fence.
      */
     private @Nullable FileCheck checkDirectory() {
         DataFiles.Stat found = disk.stat(ROOT);
@@ -174,9 +176,10 @@ final class DirectoryGuard {
     }
 
     /**
-     * Clears the log's directory of files that are named like segments but are not part of the log.
-     * The node's own old segments and temporary files are deleted. Any others come from another
-     * program, so they are moved to {@code damaged/}, and their names are returned.
+     * Removes the files from the log's directory that are named like log segments but are not part
+     * of the log. The node's own old segments and temporary files are deleted. Any other such file
+     * comes from another program, and is moved to {@code damaged/} in the data directory. Returns
+     * the names of those other programs' files.
      */
     private List<String> removeOthers(SegmentedLog log) {
         Set<String> segments = Set.copyOf(log.files());
@@ -217,12 +220,14 @@ final class DirectoryGuard {
     }
 
     /**
-     * Rewrites the identity file if it is damaged, and otherwise the lost parts of the hard state
-     * and the log. Returns the index from which the log is intact, or 0 if the disk is full. This
-     * implements {@link io.raftd.node.port.StorageRepair#rewrite}.
+     * Rewrites lost or damaged files from memory. If the identity file is damaged, this call
+     * rewrites only that file. Otherwise it rewrites the hard state if that is lost, and the lost
+     * segments of the log. Returns the index of the log's first entry afterwards, or 0 if the disk
+     * is full. This implements {@link io.raftd.node.port.StorageRepair#rewrite}.
      *
-     * @param tail the newest durable entries, which the node has in memory
-     * @param neededFrom the first entry that the node has yet to apply
+     * @param tail the newest entries that the log had stored, as far as the node still has them in
+     *     memory
+     * @param neededFrom the index of the first entry that the node has yet to apply
      */
     long rewrite(HardStateFile hardState, SegmentedLog log, LogTail tail, long neededFrom) {
         if (identityDamaged) {
@@ -240,9 +245,14 @@ final class DirectoryGuard {
 
     /**
      * Gives up a log that has lost entries before the node applied them, and returns the failure
-     * with which the node must stop. If the other voters can elect a leader without this node, it
-     * also notes in the identity file that the next start must fetch the entries from that leader.
-     * This implements {@link io.raftd.node.port.StorageRepair#abandonLog}.
+     * with which the node must stop. This implements
+     * {@link io.raftd.node.port.StorageRepair#abandonLog}.
+     *
+     * <p>If the other voters can elect a leader without this node, the method records in the
+     * identity file that the node has no log. The next start then fetches the entries from the
+     * leader. Otherwise it changes no file, and the failure reports the data as corrupt.
+     *
+     * @param loss says which files were lost and how, for the message to the operator
      */
     StorageFailure abandonLog(Configuration configuration, String loss) {
         String problem = loss + ", with entries that this node had not applied yet";
