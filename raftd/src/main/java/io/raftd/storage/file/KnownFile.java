@@ -3,11 +3,12 @@ package io.raftd.storage.file;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which file the node wrote or opened under a name, so that it can tell later whether
- * another program has deleted, replaced or truncated that file.
+ * Remembers the identity of a file that the node has written or opened under {@code name}. The node
+ * can then tell later whether another program has deleted, replaced or truncated that file.
  *
  * @param id what identifies the file apart from its name, such as its inode (see
- *     {@link DataFiles.Stat}). It is null if the file was already gone when the node looked.
+ *     {@link DataFiles.Stat}). It is null if the file was already gone when this record was
+ *     created.
  */
 public record KnownFile(String name, @Nullable Object id) {
     public static KnownFile of(String name, DataFiles.@Nullable Stat found) {
