@@ -12,11 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads an <i>excerpt</i>: a file with selected pieces of the history of changes, all from before
- * the position (byte offset) {@code end}. Only release 1.2.0 wrote excerpts. When a node of that
- * release had a full disk, it deleted its oldest history, and kept just the changes that held the
- * old values of later changes. (A stored change may leave out the key's old value, and refer to the
- * key's previous change for it.) Sizes are in bytes:
+ * Reads an <i>excerpt</i>: a file with selected pieces of the <i>history</i>, the long run of bytes
+ * that records the recent changes to keys. All pieces lie before the position (byte offset in the
+ * history) {@code end}.
+ *
+ * <p>Only raftd 1.2.0 wrote excerpts. A stored change may leave out the value that it has
+ * overwritten, and refer to the key's previous change for it. When a node of that release had a
+ * full disk, it deleted its oldest history, and kept in an excerpt just the changes to which later
+ * changes referred. In the format, the numbers in parentheses are sizes in bytes:
  *
  * <pre>
  *   excerpt = count(4) entry... bytes
@@ -24,7 +27,8 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>Each entry gives a piece's position in the history, and its offset and length in this file.
- * The file has no checksum, because each change has one.
+ * The entries are sorted with the highest position first. The file has no checksum, because each
+ * change has one.
  */
 record ExcerptFile(long end) {
     static final ExcerptFile NONE = new ExcerptFile(0);
@@ -39,8 +43,9 @@ record ExcerptFile(long end) {
     }
 
     /**
-     * Returns the excerpt with the highest end between the positions {@code from} and {@code to},
-     * or {@link #NONE}. Temporary files, which were never completed, do not count.
+     * Returns the newest excerpt whose {@code end} lies between the positions {@code from} and
+     * {@code to} (both included), or {@link #NONE} if there is none. Temporary files, which were
+     * never completed, do not count.
      */
     static ExcerptFile last(DataFiles files, long from, long to) throws IOException {
         long end = names(files).stream()
@@ -67,8 +72,9 @@ record ExcerptFile(long end) {
     }
 
     /**
-     * Reads the history from a position into a buffer, but not beyond the excerpt's end. Returns
-     * the number of bytes read.
+     * Reads the bytes of the history from {@code position} on into a buffer, until the buffer is
+     * full or the excerpt's {@code end} is reached. Returns the number of bytes read, and does not
+     * advance the buffer's own position.
      */
     int read(DataFiles files, long position, ByteBuffer into) throws IOException {
         int length = (int) Math.min(into.remaining(), end - position);

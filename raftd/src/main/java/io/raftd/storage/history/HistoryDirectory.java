@@ -23,9 +23,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores the history of changes, which is one long run of bytes, in files of equal length. A
- * <i>position</i> is an offset in that run. Each snapshot leaves a <i>mark</i>, a file that records
- * where the history ended when the snapshot was taken. The directory has three kinds of files:
+ * Stores the <i>history</i>, the record of recent changes to the keys. This class treats it as one
+ * long run of bytes, which it cuts into files of equal length. A <i>position</i> is an offset in
+ * that run. Each snapshot leaves a <i>mark</i>, a file that records where the history ended when
+ * the snapshot was taken. The directory has three kinds of files:
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
@@ -43,10 +44,13 @@ import java.util.regex.Pattern;
  */
 public final class HistoryDirectory implements HistoryFiles {
     /**
-     * The most history that a leader sends along with a snapshot, in bytes from the history's end.
-     * More would delay the follower's catch-up. A stored change may leave out its old value, and
-     * refer to a change up to 32 MiB earlier for it. So the follower may be able to use the oldest
-     * 32 MiB only as a source of such values.
+     * How many bytes of its newest history a leader sends at most along with a snapshot. More would
+     * delay the follower's catch-up.
+     *
+     * <p>The follower may be able to offer its clients only the newest 64 MiB of these bytes. The
+     * reason is that a stored change may leave out the value that it has overwritten, and refer to
+     * a change up to 32 MiB earlier for it. A change in the oldest 32 MiB may thus refer to bytes
+     * that were not sent.
      */
     public static final int TAIL_BYTES = 96 << 20;
 
@@ -100,8 +104,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Sets the listener for failures that are only reported as warnings, because they must not make
-     * a snapshot fail. Returns this directory.
+     * Sets the listener for warnings, and returns this directory. A warning reports a failure that
+     * is not thrown to a caller, such as a failed fsync in the background or a failed deletion of
+     * old files. A node can go on without its history, so such a failure must not make a snapshot
+     * fail.
      */
     public HistoryDirectory warning(Consumer<String> listener) {
         warnings = listener;
@@ -109,9 +115,9 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Sets a background thread that fsyncs each file as soon as it is full, and returns this
-     * directory. Without it, the next snapshot would fsync all those files in one burst, and hold
-     * up the fsyncs of the Raft log.
+     * Sets a background thread that fsyncs each history file as soon as it is full, and returns
+     * this directory. Without such a thread, the next snapshot would fsync all new files in one
+     * burst, and hold up the fsyncs of the Raft log.
      */
     public HistoryDirectory flushingOn(Executor thread) {
         flusher = thread;
@@ -141,9 +147,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Makes the history write through {@code log}, the object with which the Raft log keeps track
-     * of the free disk space. It refuses a write of the history that would take space which the
-     * Raft log needs. Call this before the first write.
+     * Gives the Raft log priority over the history for disk space. {@code log} is the object with
+     * which the Raft log keeps track of the free space. All writes of the history then go through
+     * that object, which refuses a write if it would take space that the Raft log needs. Call this
+     * before the first write.
      */
     public void yieldTo(DiskRoom log) {
         room = log;
@@ -337,10 +344,11 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * {@inheritDoc}
+     * Cuts the history back to the mark of the snapshot at log index {@code index}, and returns the
+     * range of positions that remains. If that snapshot has no mark, the whole history is deleted.
      *
      * <p>The file that contains the mark's position is not truncated. Its bytes after that position
-     * stay until the node applies the log again and overwrites them, and nothing reads them
+     * stay until the node applies the Raft log again and so overwrites them. Nothing reads them
      * meanwhile.
      */
     @Override
@@ -351,10 +359,11 @@ public final class HistoryDirectory implements HistoryFiles {
         try (DataFiles files = directory.forAnotherThread()) {
             long end = endOf(files, index);
             deleteMarks(marked -> marked != index);
-            // Delete the files after the mark, and also those far before it. A history that came
-            // from the leader is stored at positions far beyond this node's own. If the mark
-            // belongs to such a history, the files far before it are the node's previous history.
-            // They would look like the start of the new one, followed by a hole.
+            // Delete the files after the mark, and also those more than GAP bytes before it. A
+            // history that a leader sends with a snapshot is stored more than GAP bytes after the
+            // end of this node's own history. If the mark belongs to such a received history, the
+            // files that far back hold the node's previous history. If they stayed, they would look
+            // like the start of the received history, followed by a hole.
             deleteFiles(start -> start >= end || start < end - GAP);
             excerpt = ExcerptFile.last(files, end - GAP, end);
             deleteExcerpts(other -> other != excerpt.end());
@@ -386,8 +395,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Returns whether the disk has space for {@code bytes} of a history that is being received with
-     * a snapshot, while this node's own history still exists.
+     * Returns whether this node may store {@code bytes} of a history that a leader is sending with
+     * a snapshot. The bytes must fit the limit on the history's disk space. If the disk has enough
+     * free space, they may exceed that limit by the space for older changes that are kept only
+     * because newer changes refer to them.
      */
     boolean hasRoomFor(long bytes) throws IOException {
         DiskPlan plan = room.survey().refresh(directory);
@@ -397,9 +408,10 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Returns how many bytes of changes can be kept within a limit on disk space. That is the limit
-     * less the size of one file, because the oldest file stays until its last change is dropped.
-     * But it is at least half of the limit.
+     * Returns how many bytes of changes the history can keep if its files may take {@code limit}
+     * bytes of the disk. The oldest file stays whole until its last change is dropped, so up to one
+     * file's size is wasted. The result is therefore {@code limit} less the size of one file, but
+     * at least half of {@code limit}.
      */
     private long usable(long limit) {
         return Math.max(limit / 2, limit - fileBytes);
@@ -450,10 +462,11 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Reads the next part of the history that a leader sends along with the snapshot at a log
-     * index. Parts are sent newest first, so this one ends {@code back} bytes before the snapshot's
-     * mark. It has at most {@code maxBytes}, all from one file, and is empty if nothing is left to
-     * send. This implements {@link io.raftd.node.port.SnapshotStore#readHistory}.
+     * Reads one part of the history that a leader sends along with the snapshot at log index
+     * {@code index}. Parts are sent newest first. {@code back} is the number of bytes that have
+     * been sent already, so the part ends that many bytes before the position of the snapshot's
+     * mark. The part has at most {@code maxBytes}, all from one file, and is empty if nothing is
+     * left to send. This implements {@link io.raftd.node.port.SnapshotStore#readHistory}.
      */
     public byte[] send(long index, long back, int maxBytes) throws IOException {
         long end = endOf(index) - back;
@@ -485,8 +498,9 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /**
-     * Deletes the marks of the snapshots before a log index, and any history that was received for
-     * such a snapshot but never used.
+     * Deletes the marks of the snapshots before log index {@code index}. If a leader has sent
+     * history for such an older snapshot, and this node never loaded that snapshot, the method
+     * deletes that history too.
      */
     public void retainFrom(long index) {
         try {

@@ -8,16 +8,17 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the history of changes that a leader sends along with a snapshot. The parts arrive newest
- * first. They are written at positions (byte offsets) far beyond the end of this node's own
- * history, which therefore stays usable until the snapshot is installed.
+ * Stores the history that a leader sends along with a snapshot. The <i>history</i> is a long run of
+ * bytes that records the recent changes to the keys, and a <i>position</i> is an offset in that
+ * run. The received parts arrive newest first. They are written at positions far beyond the end of
+ * this node's own history, which therefore stays usable until the snapshot is installed.
  */
 public final class HistoryReceiver {
     /**
-     * The least distance in bytes between the end of this node's own history and a received one.
-     * The end of a received history is placed about twice this distance after the end of the node's
-     * own. The received history then grows backwards and the node's own forwards, but neither by
-     * nearly enough to meet the other.
+     * The least distance in bytes that stays between this node's own history and a received
+     * history. The end of the received history is placed about twice this distance after the end of
+     * the node's own. During the transfer, the received history grows backwards and the node's own
+     * history grows forwards, but both by far less than this distance (256 GiB).
      */
     static final long GAP = 1L << 38;
 
@@ -111,7 +112,11 @@ public final class HistoryReceiver {
         }
     }
 
-    /** Forgets the received history, which is now either in use or deleted. */
+    /**
+     * Forgets the received history without deleting its files. The directory calls this when a
+     * snapshot is loaded. By then, the received history has either become the node's own or been
+     * deleted.
+     */
     void forget() {
         received = null;
     }
