@@ -8,10 +8,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a starting node accept the log that a crash has left in the middle of a repair. A running
- * node repairs lost log segments by writing new ones from its memory, which can leave the log in a
- * shape that would normally count as damage. So the repair creates an empty file, its <i>mark</i>.
- * While the mark exists, a start accepts two things:
+ * Lets a starting node accept a Raft log whose repair was interrupted by a crash. The log is stored
+ * in files called <i>segments</i>. If segments are deleted or damaged while the node runs, it
+ * <i>repairs</i> the log by writing new segments from its memory. That can leave the log in a shape
+ * that a start would normally reject as damaged. So the repair creates an empty file, the
+ * <i>mark</i>. While the mark exists, a starting node accepts two things:
  *
  * <ul>
  *   <li>A gap between two segments, if the newest snapshot covers the missing entries. Nothing is
@@ -24,9 +25,10 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
     private static final String MARK = DirectoryLayout.LOG_REWRITTEN;
 
     /**
-     * Creates the mark, unless the disk is full. A repair calls this as early as it can, but never
-     * while the newest entries of the log are missing from the disk: the mark makes a start more
-     * tolerant, and that loss must not go unnoticed.
+     * Creates the mark, or does nothing if the disk is full. A repair should call this as early as
+     * it can, but never while the newest entries of the log are missing from the disk. The mark
+     * makes a starting node more tolerant, so with the mark, the node might accept such a log and
+     * not notice that entries are lost.
      */
     public static void expect(FailStopFiles disk) {
         if (disk.tryCreate(MARK)) {
@@ -35,8 +37,8 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
     }
 
     /**
-     * Deletes the mark, so that a gap or an overlap counts as damage again. Call this only when the
-     * log on disk has neither, and its directory has been fsynced.
+     * Deletes the mark, so that a gap or an overlap between segments counts as damage again. Call
+     * this only when the log on disk has neither, and the log's directory has been fsynced.
      */
     public static void forget(FailStopFiles disk) {
         if (disk.stat(MARK) != null) {
@@ -46,9 +48,10 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
     }
 
     /**
-     * Returns how many of the segments come before the last gap that the snapshot covers, and so
-     * can be dropped. Returns 0 if there is no such gap or no mark. {@code names} are the segments'
-     * file names, oldest first.
+     * Returns how many of the oldest segments a starting node can drop, because they come before a
+     * gap whose missing entries the snapshot covers. If there are several such gaps, the newest one
+     * counts. Returns 0 if there is no such gap or no mark. {@code names} are the segments' file
+     * names, oldest first.
      */
     int segmentsBefore(List<String> names) {
         if (start.snapshot() == null || disk.stat(MARK) == null) {
@@ -68,8 +71,9 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
     }
 
     /**
-     * Returns whether the named segment is allowed to begin within the one before it: the mark must
-     * exist, and the segment must have a valid header.
+     * Returns whether the segment with this file name may begin at an index that the previous
+     * segment also has. That is allowed if the mark exists and the named segment has a valid
+     * header.
      */
     boolean mayOverlap(String name) {
         return disk.stat(MARK) != null && beginsValidly(name);
@@ -118,7 +122,8 @@ public record CoveredGap(FailStopFiles disk, LogStart start) {
     }
 
     /**
-     * Reads a segment's header. Returns null if it is invalid, or names another file or cluster.
+     * Reads the header of the segment with this file name. Returns null if the header is invalid,
+     * belongs to another cluster, or has a first index that does not match the file name.
      */
     private @Nullable SegmentHeader header(String name) {
         byte[] head = disk.readAll(file(name), SegmentHeader.BYTES);

@@ -13,27 +13,31 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Replaces the <i>lost</i> segments of a running node's log: those whose files were deleted,
- * replaced, truncated or damaged. It writes new segments with the entries that the node has in
- * memory, and with older ones if it can still read them.
+ * Repairs the Raft log of a running node by replacing its <i>lost</i> segments. A segment is one
+ * file of the log, and it is lost if it was deleted, replaced, truncated or damaged. The repair
+ * writes new segments with the entries that the node has in memory, and with older entries if it
+ * can still read them from the disk.
  *
- * <p>Each lost segment is replaced by a new one that ends at the same index, and the newest is
- * replaced first. So if the node crashes after the first new segment is in place, its next start
- * never finds a log that merely looks shorter. It finds all entries, or a gap that shows the loss.
- * A new segment that begins at the same index as the lost one replaces its file. Otherwise the lost
- * file stays, because a start may be able to read the older entries that only this file has. The
- * two segments then overlap, which a start accepts while the marker file of a repair exists
- * ({@link CoveredGap}).
+ * <p>A new segment ends at the same index as the lost segment that it replaces, and the newest lost
+ * segment is replaced first. So if the node crashes after the first new segment is in place, its
+ * next start never finds a log that merely looks shorter. It finds either all entries, or a gap
+ * that reveals the loss.
  *
- * <p>A new leader may have replaced the end of the log in memory, while the disk still has the old
- * entries. The repair then also deletes the segments that hold only such outdated entries. It
- * deletes them before it writes anything, if that is safe. The new segment leaves the outdated
- * entries out, and so may end earlier than the lost one. After a crash, a start would otherwise
- * find a gap between it and those later segments.
+ * <p>If a new segment begins at the same index as the lost one, it overwrites the lost file. If it
+ * begins later, the lost file stays, because a starting node may be able to read the older entries
+ * that only this file has. The two segments then overlap. The repair creates a marker file that
+ * tells a starting node to accept such an overlap ({@link CoveredGap}).
+ *
+ * <p>A new leader may have overwritten the end of the log in memory, while the disk still has the
+ * outdated entries. The new segment leaves those entries out, and so may end earlier than the lost
+ * one. Any later segments hold only outdated entries, and the repair deletes them. If that is safe,
+ * it deletes them before it writes anything, because a crash could otherwise leave a gap between
+ * the new segment and them.
  *
  * @param segments the log's own list of segments. Each new segment is added as soon as its file has
  *     its final name.
- * @param tail the newest durable entries, which the node has in memory
+ * @param tail the newest entries that the log had stored, as far as the node still has them in
+ *     memory
  */
 record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, LogTail tail) {
     private static final int COPY_BYTES = 256 << 10;
@@ -43,8 +47,9 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
      * some entries could not be restored, the segments before the last gap are removed from
      * {@code segments}. Returns false if the disk is full.
      *
-     * @param neededFrom the first entry that the node has yet to apply. If it is not in memory, the
-     *     repair tries to read it from the old files.
+     * @param neededFrom the index of the first entry that the node has yet to apply. If that entry
+     *     is not in memory, the repair tries to read it and the following entries from the old
+     *     files.
      */
     boolean run(long neededFrom) {
         if (isEndLost()
@@ -107,8 +112,9 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     }
 
     /**
-     * Returns the position in {@code segments} of the segment in which the log ends according to
-     * {@code tail}. Any later segments hold only entries that a new leader has replaced.
+     * Returns the position in {@code segments} of the segment in which the log really ends. That is
+     * the last segment that begins no later than the index after {@code tail}'s last entry. Any
+     * later segments hold only outdated entries, which a new leader has overwritten.
      */
     private int lastDurable() {
         return (int) segments.stream()
@@ -122,11 +128,14 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     }
 
     /**
-     * Returns whether it is safe to delete the segments after the one at {@code position} in the
-     * list, before that one has been rewritten. It is not safe if that segment's file is missing,
-     * truncated or garbled: after a crash, a start would take that for the end of a shorter log,
-     * and not notice the lost entries. If the file gives read errors, the deletion is safe, because
-     * a start would fail on that file.
+     * Returns whether the segment at {@code position} in {@code segments} may become the last file
+     * of the log as it is. Only then is it safe to delete the later segments before this segment
+     * has been rewritten.
+     *
+     * <p>The deletion is not safe if the segment's file is missing, truncated or garbled. After a
+     * crash, a starting node would take the damage for the end of a shorter log, and not notice the
+     * lost entries. The deletion is safe if the file is intact. It is also safe if reading the file
+     * gives I/O errors, because a starting node would then fail on it.
      */
     private boolean canEndTheLog(int position) {
         Segment segment = segments.get(position);
@@ -159,9 +168,11 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
     }
 
     /**
-     * Returns the first index of the segment that replaces a lost one, if the log is restored from
-     * {@code index} on. If a damaged file turns out to be fully readable again, the new segment
-     * begins where the old one does, so that its older entries are saved too.
+     * Returns the index at which the replacement of the segment {@code lost} should begin, if the
+     * repair must restore the entries from {@code index} on. Normally that is {@code index} or the
+     * lost segment's first index, whichever is higher. But if the lost file counted as damaged and
+     * now turns out to be fully readable, the replacement begins at that file's first index, so
+     * that its older entries are saved too.
      */
     private long start(Segment lost, long index) {
         boolean whole =
@@ -207,9 +218,10 @@ record LogRewrite(FailStopFiles disk, SegmentedLog log, List<Segment> segments, 
         Slot place = start < rest.firstIndex()
                 ? log.place(start)
                 : new Slot(start, 0, rest.previousCrc(), rest.previousTerm());
-        // The header has a flag which says that the log was emptied on purpose. Set it if the log
-        // has no entries at all. Without the flag, a start would expect a log that begins at index
-        // 1 to have the cluster's first entry, and would take its absence for damage.
+        // The second argument sets the header's flag which says that the log was emptied on
+        // purpose. Set it if the log has no entries at all. Without the flag, a starting node would
+        // expect a log that begins at index 1 to contain the entry at index 1, and would take its
+        // absence for damage.
         SegmentHeader header = log.header(place, tail.nextIndex() == 1);
         String temporary = header.file() + SegmentedLog.TEMP_SUFFIX;
         if (!disk.tryCreate(temporary)) {

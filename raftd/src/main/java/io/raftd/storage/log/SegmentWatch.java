@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that the file of a log segment is <i>lost</i>: another program has deleted, replaced or
- * truncated it, or the disk has damaged it.
+ * Notices that the file of one segment of the Raft log is <i>lost</i>: another program has deleted,
+ * replaced or truncated it, or the disk has damaged it.
  *
  * <p>The file's size does not reveal a truncation of the segment that is being written, because the
  * next write extends the file again and leaves a hole of zeros. But if a truncation destroys any
@@ -24,8 +24,9 @@ final class SegmentWatch {
     private static final int MAX_SAMPLES = 16_384;
 
     /**
-     * After this many failed reads in a row, the next check declares the file lost without trying
-     * the read again.
+     * How many reads of the file may fail in a row. Normally {@link #check} repeats a failed read,
+     * and declares the file lost only if the read fails again. After this many failures in a row,
+     * it declares the file lost without repeating the read.
      */
     private static final int MAX_FAILURES = 3;
 
@@ -54,8 +55,8 @@ final class SegmentWatch {
     }
 
     /**
-     * Records a sample of a write: the buffer's bytes, from index 0 to its limit, were written at
-     * {@code position} in the file.
+     * Remembers a sample of a write, unless the write has only zeros. The bytes of the buffer, from
+     * index 0 to its limit, were written at {@code position} in the file.
      */
     void written(long position, ByteBuffer bytes) {
         int end = bytes.limit();
@@ -77,12 +78,13 @@ final class SegmentWatch {
     }
 
     /**
-     * Checks that the file is still the same one, has at least {@code bytes} bytes, and contains
-     * the samples. It also repeats a read that has failed since the last check. {@link #loss} then
-     * has the result.
+     * Checks that the file has not been deleted or replaced, has at least {@code bytes} bytes, and
+     * contains the samples. If a read has failed since the last check, the method also repeats that
+     * read. Afterwards, {@link #loss} says whether the file is lost.
      *
-     * @param growing whether more writes may follow. The last sample is then kept for the next
-     *     check, so that it reveals a truncation between this check and the next write.
+     * @param growing whether more writes to the file may follow. If so, the newest sample is kept
+     *     and read again by the next check. It reveals a truncation that happens between this check
+     *     and the next write.
      */
     void check(long bytes, boolean growing) {
         loss = loss == null ? file.loss(disk, bytes) : loss;
@@ -108,8 +110,9 @@ final class SegmentWatch {
     }
 
     /**
-     * Runs a read of the file, and returns its result or rethrows its failure. The next
-     * {@link #check} repeats a failed read, and declares the file lost if it fails again.
+     * Runs a read of the file, and returns its result or rethrows its failure. After a failure, the
+     * next {@link #check} repeats the read, and declares the file lost if it fails again. After
+     * {@link #MAX_FAILURES} failures in a row, that check declares the file lost at once.
      */
     <T> T reading(Supplier<T> read) {
         try {
