@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds members that run at another address than the Raft configuration has for them, for example
- * after a restart on a new IP address, and advises how to correct that. Each result is a
- * {@link Finding}: one problem, with its advice.
+ * Finds members whose address differs from the one in the Raft configuration, for example after a
+ * restart on a new IP address. Each result is a {@link Finding}: one problem, with advice on how to
+ * correct it. The input is a {@link ClusterView}, which holds the status that each node gave when
+ * raftctl last asked.
  */
 public final class AddressFindings {
     private enum Kind {
@@ -45,9 +46,10 @@ public final class AddressFindings {
     }
 
     /**
-     * Reports a member that still answers at its configured address, but tells others to use a
-     * different one (its option {@code --advertise}). We cannot tell which of the two is right, so
-     * the advice offers both corrections.
+     * Reports a member that still answers at its address in the Raft configuration, but tells other
+     * nodes to connect to {@code address} instead (with its option {@code --advertise}). raftctl
+     * cannot tell which address is right, so the advice offers two corrections: change the option,
+     * or change the configuration.
      */
     private static Finding onlyAdvertised(NodeView member, String address) {
         String id = member.name();

@@ -8,19 +8,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health of a cluster as raftctl reports it. It has two sources. {@code view} has the statuses
- * from one poll of the nodes, and the problems that the client library has found in them, which it
- * calls "reasons". raftctl checks the same statuses with further {@link Rules}. Those can make a
- * healthy cluster degraded, but never unavailable.
+ * The health of a cluster as raftctl reports it: healthy, degraded or unavailable. It combines the
+ * problems that the client library has found in the nodes' statuses with those that raftctl's own
+ * checks ({@link Rules}) find in the same statuses. The rules can make a healthy cluster degraded,
+ * but never unavailable.
  *
- * @param ofRules what those further rules have found, including notes that do not affect the health
+ * @param view the status of each node, and the problems that the client library has found, which it
+ *     calls "reasons"
+ * @param ofRules what the rules have found, including notes, which do not affect the health
  */
 public record Assessment(ClusterView view, List<Finding> ofRules) {
     /**
-     * One problem that keeps the cluster from being healthy, as found by the client library or by a
-     * rule.
+     * One problem that keeps the cluster from being healthy. Either the client library or one of
+     * raftctl's {@link Rules} has found it.
      *
-     * @param node the affected node, or null if it concerns several or the whole cluster
+     * @param node the id of the affected node, or null if the problem concerns several nodes or the
+     *     whole cluster
      */
     public record Problem(FindingCode code, @Nullable String node, String message) {}
 
@@ -50,7 +53,10 @@ public record Assessment(ClusterView view, List<Finding> ofRules) {
                 .toList();
     }
 
-    /** Returns whether a rule has found a warning or an error that concerns this node. */
+    /**
+     * Returns whether one of raftctl's {@link Rules} has found a warning or an error that concerns
+     * the node with this id.
+     */
     boolean warnsOf(String node) {
         return warnings().anyMatch(finding -> finding.nodes().contains(node));
     }

@@ -14,12 +14,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A group of findings that have one root cause, and the text that reports them as one problem. A
- * finding is a single problem with its advice. For example, "n2 is unreachable" is the root, "n3 is
- * unreachable" is the same finding on another node, and "no quorum" is a consequence. A consequence
- * for the whole cluster, like that one, is called an outcome.
+ * A group of findings that have one root cause, with the text that reports them as one problem. A
+ * finding is a single problem with its advice. The first finding of the group is called the
+ * <em>root</em>. Each other finding is either the same problem on another node, or a consequence.
  *
- * @param view the statuses that the nodes gave in one poll
+ * <p>For example, a group may have the root "n2 is unreachable", the same problem "n3 is
+ * unreachable", and the consequence "no quorum". A consequence for the whole cluster, such as "no
+ * quorum", is called an <em>outcome</em>.
+ *
+ * @param view the status that each node gave when raftctl last asked
  * @param findings the root first, and then the others
  */
 public record Cause(ClusterView view, List<Finding> findings) {
@@ -31,7 +34,10 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return findings.get(0);
     }
 
-    /** Returns the worst severity among the findings, which may be that of a consequence. */
+    /**
+     * Returns the worst severity among all findings of the group. It can be worse than the root's:
+     * an unreachable node is only a warning, but the resulting loss of quorum is an error.
+     */
     public Severity severity() {
         return findings.stream()
                 .map(finding -> finding.code().severity())
@@ -39,12 +45,15 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .orElseThrow();
     }
 
-    /** Returns whether requests fail or data is at risk. */
+    /**
+     * Returns whether a finding of the group is an error, which means that requests fail or data is
+     * at risk.
+     */
     public boolean isCritical() {
         return severity() == Severity.ERROR;
     }
 
-    /** Returns the ids of all nodes that have the root problem. */
+    /** Returns the ids of the nodes of all findings that have the same code as the root. */
     public List<String> nodes() {
         return findings.stream()
                 .filter(finding -> finding.code() == root().code())
@@ -53,14 +62,17 @@ public record Cause(ClusterView view, List<Finding> findings) {
                 .toList();
     }
 
-    /** Returns the full description of the root cause, to be printed after its code. */
+    /**
+     * Returns the full description of the root problem, extended to all nodes that have it. It is
+     * meant to be printed after the root's code, such as UNREACHABLE, so it is not capitalized.
+     */
     public String message() {
         return forAllNodes(root().message());
     }
 
     /**
-     * Returns the {@link #message} for the start of a line, with a capital letter, unless it starts
-     * with a word that must keep its case, such as a node's id.
+     * Returns the {@link #message} in the form for the start of a line. Its first letter is made a
+     * capital, unless the first word must keep its case, as a node's id must.
      */
     public String headline() {
         return capitalized(root(), message());
@@ -71,7 +83,12 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return capitalized(root(), forAllNodes(root().brief()));
     }
 
-    /** Extends a text about the root's node to the other nodes that have the same problem. */
+    /**
+     * Extends a description of the root so that it also names the other nodes with the same
+     * problem. For example, "n1 is 20 entries behind" becomes "n1 is 20 entries behind; likewise
+     * n2". For nodes that seem to be down, the text is replaced with "n2 and n3 are unreachable"
+     * and the error.
+     */
     private String forAllNodes(String text) {
         List<String> nodes = nodes();
         if (nodes.size() <= root().nodes().size()) {
@@ -93,8 +110,9 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /**
-     * Returns the outcomes to print. "No leader" is left out after a network split, because the
-     * description of the split already says which side has a leader.
+     * Returns the group's outcomes, its consequences for the whole cluster, that should be printed.
+     * "No leader" is left out if the root is a network split, because the description of the split
+     * already says whether a side has a leader.
      */
     private List<Finding> outcomes() {
         return findings.stream()
@@ -122,16 +140,18 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /**
-     * Returns the lines that say what the problem means: first the explanatory lines at the start
-     * of the root's advice, which ask for no action, and then the outcomes.
+     * Returns the lines that explain to the operator what the problem means. First come the remarks
+     * with which the root's advice starts, such as "It does not vote or store writes." Then comes a
+     * line for each outcome, such as a lost quorum. A last line warns if the unreachable voters
+     * could still be working on the other side of a network split.
      */
     public List<String> meaning() {
         return meaning(outcome -> capitalized(outcome, outcome.brief()) + ".");
     }
 
     /**
-     * Returns the {@link #meaning()} as {@code raftctl doctor} prints it, with the code of each
-     * outcome, such as NO_QUORUM.
+     * Returns the lines of {@link #meaning()} as {@code raftctl doctor} prints them: each outcome
+     * has its code, such as NO_QUORUM, and its full message.
      */
     public List<String> codedMeaning() {
         return meaning(outcome -> outcome.code() + ": " + outcome.message());
@@ -154,9 +174,10 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /**
-     * Returns whether the unreachable voters could be a working quorum on the other side of a
-     * network split. A voter whose host refuses the connection does not count, because it is not
-     * running.
+     * Returns whether the cluster may only seem to have lost its quorum. That is the case if the
+     * voters that raftctl cannot reach are numerous enough to be a quorum themselves, on the other
+     * side of a network split. A voter whose host refuses the connection is not counted, because it
+     * is known not to run.
      */
     private boolean mayHideAQuorum() {
         return root().code() == FindingCode.UNREACHABLE
@@ -168,10 +189,14 @@ public record Cause(ClusterView view, List<Finding> findings) {
     }
 
     /**
-     * Returns what the operator should do. That is the advice of the root, because curing the root
-     * usually cures the rest. The advice of another finding is added if the root has none, or if
-     * that finding is an outcome whose advice needs a kind of action that is not listed yet (a
-     * "deed", such as starting a node or recovering the cluster). No line is given twice.
+     * Returns what the operator should do, one line for each step. This is mainly the root's
+     * advice, because fixing the root usually fixes the rest. The remarks at the start of that
+     * advice are left out, because {@link #meaning()} returns them.
+     *
+     * <p>The advice of another finding of the group is appended in three cases. First, there is no
+     * advice so far. Second, the finding is an outcome and asks for a kind of action
+     * ({@link Step#deed()}) that no earlier step has, such as starting a node. Third, the finding
+     * is NO_SPARE, whose advice says which nodes must not be stopped in the meantime.
      */
     public List<Step> steps() {
         List<Step> steps = new ArrayList<>(

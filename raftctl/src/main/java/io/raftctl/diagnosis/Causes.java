@@ -13,13 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Groups findings, the single problems of a cluster, by their root cause, so that an operator sees
- * one problem for one fault. A finding joins a group if a finding there explains it, or if the root
- * of the group is the same problem on another node. Otherwise it starts a group of its own.
+ * Groups findings by their root cause, so that an operator sees one report for one fault. A finding
+ * is a single problem of a cluster. It joins a group if a finding of that group explains it, or if
+ * the group's first finding (the "root") is the same problem on another node. Otherwise it becomes
+ * the root of a new group.
  *
- * <p>Which finding explains which depends on the roles that {@link FindingCode} gives their kinds:
- * fault, symptom or outcome. A fault, such as a dead disk, explains the symptoms of its node, such
- * as lag. Faults and symptoms both explain outcomes for the whole cluster, such as a lost quorum.
+ * <p>Which finding explains which depends mainly on the role that {@link FindingCode} gives each
+ * kind of finding. A <em>fault</em>, such as a dead disk, explains the <em>symptoms</em> of the
+ * same node, such as lag. The faults and symptoms of voters explain the <em>outcomes</em>, which
+ * are consequences for the whole cluster, such as a lost quorum.
  */
 public final class Causes {
     private final ClusterView view;
@@ -59,9 +61,10 @@ public final class Causes {
     }
 
     /**
-     * Returns whether the advice for an outcome is aimed at this cause. If several causes explain
-     * the outcome, the outcome joins the one at which its advice is aimed. The advice "start n3"
-     * for a lost quorum is then printed under "n3 is unreachable".
+     * Returns whether {@code outcome} is a consequence for the whole cluster whose advice would fix
+     * the given cause. This decides which group an outcome joins if several groups explain it. For
+     * example, a lost quorum with the advice "start n3" is printed under "n3 is unreachable". A
+     * network split is preferred only for "no leader", and only if that advice names no node.
      */
     private static boolean isCuredWith(Cause cause, Finding outcome) {
         List<String> nodes =
@@ -96,8 +99,9 @@ public final class Causes {
     }
 
     /**
-     * Returns whether a new node cannot join because it runs at the configured address of a member
-     * that is unreachable or has moved.
+     * Returns whether the finding {@code missing} explains the finding {@code joiner}. It does if
+     * the first reports a member that is unreachable or has moved, and the second reports that the
+     * leader cannot automatically add a node which runs at that member's configured address.
      */
     private static boolean occupiesAddress(Finding missing, Finding joiner) {
         boolean moved = missing.code() == FindingCode.MOVED;
@@ -109,9 +113,10 @@ public final class Causes {
     }
 
     /**
-     * Returns whether a link fails because a node that has moved still connects to a peer's old
-     * address. The move is then the root cause: nobody could reach the moved node, so it has missed
-     * the change of the peer's address.
+     * Returns whether the finding {@code move}, that a node runs at a new address, explains the
+     * finding {@code link}, that a connection fails. It does if the moved node is the one that
+     * connects, and it uses an outdated address of its peer. The leader could not reach the moved
+     * node, so that node has missed the configuration with the peer's new address.
      */
     private boolean dialsOldAddress(Finding move, Finding link) {
         return move.code() == FindingCode.MOVED
@@ -124,9 +129,10 @@ public final class Causes {
     }
 
     /**
-     * Returns whether the finding says that a member has moved, and another member has the same id.
-     * That happens while one of them is replacing the other. The move of one does not explain that
-     * the other is unreachable.
+     * Returns whether the finding says that a member has moved, while a second member has the same
+     * id. Two members share an id while one is replacing the other. Findings name nodes only by id,
+     * so without this check the move of one member would seem to explain why the other is
+     * unreachable.
      */
     private boolean isMoveOfANamesake(Finding finding) {
         return finding.code() == FindingCode.MOVED
@@ -140,9 +146,10 @@ public final class Causes {
     }
 
     /**
-     * Returns whether the cause concerns several nodes, such as a broken link, but is not a broken
-     * link between the symptom's node and the leader. Such a cause cannot explain that the node
-     * lags or is cut off.
+     * Returns whether {@code cause} is a problem among several nodes that cannot explain
+     * {@code symptom}, such as the lag of a follower. Of such problems, only a broken link between
+     * that follower and the leader explains the symptom. A broken link between two followers does
+     * not. Returns false if the cause concerns a single node, or if there is no leader.
      */
     private boolean sparesLeadersLink(Finding cause, Finding symptom) {
         String leader = view.leader();
@@ -165,13 +172,15 @@ public final class Causes {
     }
 
     /**
-     * Returns what must be equal for two nodes to share a report: the values that were passed to
-     * {@link Finding#groupedBy}, and the actions and commands of its advice. The wording plays no
-     * part. The node's own id and addresses are blanked in each value, so that the paths /data/n1
-     * and /data/n2 count as equal, and so do the arguments caught-up=n1 and caught-up=n2.
+     * Returns the values that must be equal for the same finding on two nodes to be reported only
+     * once. These are the values that were passed to {@link Finding#groupedBy}, and the kind,
+     * action and command of each step of the finding's advice. The wording of the steps is ignored.
+     * The id and the addresses of the finding's node are removed from each value, so that /data/n1
+     * on n1 equals /data/n2 on n2.
      *
-     * <p>The advice for members that have moved is not compared, because the command for one of
-     * them also tells the cluster where the others are.
+     * <p>The advice is not compared for members that have moved. One piece of advice is enough for
+     * them all, because the command that updates one address also tells the cluster where the other
+     * members are.
      */
     private List<String> comparedValues(Finding finding) {
         List<String> values = new ArrayList<>(Objects.requireNonNull(finding.groupValues()));

@@ -11,23 +11,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One problem of a cluster, or a note on it, with advice for the operator. {@code message} and
- * {@code brief} are only printed. raftctl never parses them, but bases its decisions on the other
- * fields.
+ * One problem of a cluster, or a harmless note about the cluster, with advice for the operator. The
+ * two descriptions, {@code message} and {@code brief}, are only printed. raftctl never parses them,
+ * and bases its decisions on the other fields.
  *
  * @param nodes the ids of the affected nodes, or none if the finding concerns the whole cluster
- * @param message a self-contained description
- * @param brief the description for places that have one line for it and do not print the code
- * @param mayCapitalize whether the two descriptions may get a capital letter at the start of a
- *     line. They must not if they start with a node's id.
+ * @param message the full description
+ * @param brief the description for output that has only one line per problem and omits the code,
+ *     such as that of {@code raftctl health}
+ * @param mayCapitalize whether a description may be capitalized when it starts a line. This is
+ *     false if it starts with a node's id, which must keep its case.
  * @param next the one command that {@code raftctl doctor -o json} suggests under the key
  *     {@code next}
- * @param steps what an operator should do, one line each
- * @param evidence the measurements that {@code doctor} prints, by JSON key. Each is a String, Long,
- *     Boolean or list of strings.
+ * @param steps the advice: what an operator should do, one line for each step
+ * @param evidence the measurements that {@code raftctl doctor} prints, by JSON key. Each value is a
+ *     String, a Long, a Boolean or a list of strings.
  * @param groupValues the values that must be equal for this finding to be reported together with
- *     the same finding on other nodes ({@link #groupedBy}). If it is null, the finding is always
- *     reported separately.
+ *     the same finding on other nodes ({@link #groupedBy}), or null if it must not be combined with
+ *     those
  */
 public record Finding(
         FindingCode code,
@@ -45,9 +46,9 @@ public record Finding(
     }
 
     /**
-     * Creates a finding whose only advice is the command {@code next}. If it has nodes, the message
-     * is assumed to start with a node's id, and so is never capitalized. Call
-     * {@link #startingWithAWord} if it does not.
+     * Creates a finding whose only advice is the command {@code next}. If {@code nodes} is not
+     * empty, the message is assumed to start with a node's id, and so is never capitalized. If the
+     * message starts with an ordinary word instead, call {@link #startingWithAWord} on the result.
      */
     public static Finding of(FindingCode code, List<String> nodes, String message, Step next) {
         return new Finding(
@@ -77,7 +78,10 @@ public record Finding(
         return advising(List.of(step, next));
     }
 
-    /** Returns a copy whose advice starts with a line that explains the message. */
+    /**
+     * Returns a copy that has {@code line}, a remark that explains the problem, in front of its
+     * advice.
+     */
     public Finding explained(String line) {
         return advising(
                 Stream.concat(Stream.of(Step.note(line)), steps.stream()).toList());
@@ -96,9 +100,9 @@ public record Finding(
 
     /**
      * Returns a copy that may be reported together with the same finding on other nodes, as in "n1
-     * is 20 entries behind; likewise n2". That happens only if the given values are equal, so pass
-     * all that the texts show besides the node, such as the 20. Round amounts as the texts do. Pass
-     * nothing if the texts differ only in the node.
+     * is 20 entries behind; likewise n2". Two findings are combined only if their {@code values}
+     * are equal. So pass every value that the message or the advice shows, other than the node:
+     * here, the 20. Round each amount as it is printed. Pass no values if only the node can differ.
      */
     public Finding groupedBy(@Nullable Object... values) {
         List<String> all = Arrays.stream(values).map(String::valueOf).toList();
@@ -106,8 +110,8 @@ public record Finding(
     }
 
     /**
-     * Returns a copy with one more item of {@link #evidence}. The overloads do the same for the
-     * other types of value.
+     * Returns a copy whose {@link #evidence} also has this measurement, under the JSON key
+     * {@code name}. The overloads do the same for the other types of value.
      */
     public Finding with(String name, long number) {
         return and(name, number);
@@ -132,7 +136,10 @@ public record Finding(
                 code, nodes, message, brief, mayCapitalize, next, steps, more, groupValues);
     }
 
-    /** Returns a copy that may be capitalized, for a message that does not start with an id. */
+    /**
+     * Returns a copy whose descriptions may be capitalized at the start of a line. Use it if they
+     * start with an ordinary word, and not with a node's id.
+     */
     Finding startingWithAWord() {
         return worded(message, brief, true);
     }
@@ -143,8 +150,9 @@ public record Finding(
     }
 
     /**
-     * Returns a copy whose brief description also has the code and the first thing to do. The
-     * warnings about TLS use it, because a monitoring system shows only that line.
+     * Returns a copy whose {@link #brief} description consists of the code, the message and the
+     * first step of the advice. The warnings about TLS use this, because a monitoring system shows
+     * the operator only the brief description.
      */
     Finding withStepInBrief() {
         return worded(

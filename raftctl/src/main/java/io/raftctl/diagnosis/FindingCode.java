@@ -12,17 +12,19 @@ import io.raftd.client.view.Reason.Code;
 import java.util.Arrays;
 
 /**
- * The table of all kinds of finding, that is, of the problems and notes that raftctl can report.
- * Each row gives the severity, and says how the kind relates to others. A finding that another one
- * <i>explains</i> is reported under that one, and not on its own.
+ * The kinds of finding, that is, of the problems and notes that raftctl can report. Each constant
+ * gives its severity, and says how it relates to other kinds. If one finding <i>explains</i>
+ * another, the second is printed as a consequence of the first, and not as a separate problem.
  *
- * <p>{@code as} sets the kind's role: a FAULT of a node explains the SYMPTOMs of that node, and
- * both explain an OUTCOME for the whole cluster. {@code dueTo} names further kinds that explain
- * this one. {@code from} names the problem of the client library that this kind stands for, and
- * {@code lasting} marks a problem that does not end by itself.
+ * <p>{@code as} sets the kind's role. A FAULT of a node, such as a dead disk, explains each SYMPTOM
+ * of that node, such as lag. On a voter, both explain an OUTCOME for the whole cluster, such as a
+ * lost quorum. {@code dueTo} names further kinds that explain this one. {@code from} is for
+ * problems that the client library detects: it gives the library's code for the problem, and
+ * optionally the method that builds the finding. {@code lasting} marks a problem that does not end
+ * by itself.
  *
- * <p>The order matters, because a finding can be explained only by a kind that is listed earlier.
- * Scripts depend on the names, so they must never change.
+ * <p>The order of the constants matters, because a finding can be explained only by a kind that is
+ * listed earlier. Users' scripts depend on the names, so the names must never change.
  */
 public enum FindingCode {
     /** Two replicas have different contents at the same log index. */
@@ -30,8 +32,8 @@ public enum FindingCode {
     /** One term has two leaders, which violates Raft's safety. */
     TWO_LEADERS(error()),
     /**
-     * No node answers. Only displays that keep polling, such as the dashboard, report this as a
-     * finding. A command that polls once fails with an error instead.
+     * No node answers raftctl. Only displays that ask the nodes repeatedly, such as the dashboard,
+     * report this as a finding. A command that asks once fails with an error instead.
      */
     NO_ANSWER(error()),
     NOT_FORMED(error().from(Code.NOT_FORMED, ReasonFinding::notFormed)),
@@ -40,7 +42,7 @@ public enum FindingCode {
     /** A member has come back with an empty data directory, so it has lost its log and vote. */
     LOST_DISK(warning().as(FAULT)),
     DAMAGED(warning().as(FAULT).from(Code.DAMAGED, ReasonFinding::damaged)),
-    /** A member runs at another address than the Raft configuration has for it. */
+    /** A member's address differs from the one in the Raft configuration. */
     MOVED(warning().as(FAULT)),
     /** A node that was removed from the cluster still runs. */
     REMOVED_ANSWERS(warning()),
@@ -48,13 +50,16 @@ public enum FindingCode {
             .as(FAULT)
             .from(Code.UNREACHABLE, ReasonFinding::unreachable)
             .dueTo(LOST_DISK, MOVED, REMOVED_ANSWERS)),
-    /** The members form sides that cannot reach each other. */
+    /** The network is partitioned: the members form groups that cannot reach each other. */
     NETWORK_SPLIT(warning().as(FAULT)),
-    /** Several connections between members are broken, but others still join them all. */
+    /** Several pairs of members cannot connect, but those failures do not partition the cluster. */
     BROKEN_LINKS(warning().as(FAULT)),
     /** A node has no connection to one of its peers. */
     NO_CONNECTION(warning().as(FAULT).from(Code.NO_CONNECTION)),
-    /** A node reports a full disk, or an alarm that this release of raftctl does not know. */
+    /**
+     * A node reports that its disk is full, or it reports a problem whose name this release of
+     * raftctl does not know.
+     */
     ALARM(error().as(FAULT).from(Code.ALARM)),
     DISK_STALLED(error().as(FAULT).from(Code.DISK_STALLED)),
     FILES_LOST(error().as(FAULT).from(Code.FILES_LOST, ReasonFinding::lostData)),
@@ -88,15 +93,18 @@ public enum FindingCode {
     /** A learner is far behind but catching up. */
     LEARNER_BEHIND(note().as(SYMPTOM)),
     /**
-     * A node's state machine could not be compared with the others, because no other node had a
-     * hash of its state at the same log index.
+     * A node's state machine could not be checked for divergence. The check compares hashes that
+     * nodes have computed at the same log index, and no other node had one for that index.
      */
     NOT_COMPARED(note().as(SYMPTOM)),
     JOURNAL_UNREAD(note().as(SYMPTOM)),
 
     NO_QUORUM(error().as(OUTCOME).from(Code.NO_QUORUM, ReasonFinding::noQuorum)),
     NO_LEADER(error().as(OUTCOME).from(Code.NO_LEADER, ReasonFinding::noLeader)),
-    /** The disk is full on the leader or on too many followers. */
+    /**
+     * The cluster refuses writes, because the disk is full or unusable on the leader or on too many
+     * followers.
+     */
     WRITES_REFUSED(error().as(OUTCOME).from(Code.WRITES_REFUSED, ReasonFinding::writesRefused)),
     /** There is a leader, but too few voters store its entries. */
     WRITES_STALLED(error().as(OUTCOME).from(Code.WRITES_STALLED, ReasonFinding::writesStalled)),
@@ -106,16 +114,22 @@ public enum FindingCode {
     NO_SPARE(warning().as(OUTCOME).dueTo(LOW_DISK)),
     /** A membership change is stuck in its joint configuration. */
     STAYS_JOINT(warning().as(OUTCOME)),
-    /** The term rose between polls, so elections are in progress. */
+    /**
+     * The term has risen between two of raftctl's requests for status, so elections are in
+     * progress.
+     */
     TERM_RISES(warning().as(OUTCOME)),
 
     KEEPS_FAILING(warning().from(Code.KEEPS_FAILING, ReasonFinding::keepsFailing)),
-    /** The autopilot, with which the leader adds and repairs members, needs a person to act. */
+    /**
+     * The autopilot, the leader's feature that adds and repairs members automatically, cannot go on
+     * until an operator acts.
+     */
     AUTOPILOT_BLOCKED(warning()),
     /**
-     * If the nodes named in a {@code --bootstrap} option (the list of a cluster's initial members)
-     * all lost their disks, they would form a second cluster, while the other voters still have a
-     * quorum in this one.
+     * A {@code --bootstrap} option, which lists the nodes that found a new cluster, is dangerously
+     * out of date. If all the nodes in that list lost their disks, they would found a second
+     * cluster, while the remaining voters would still have a quorum in the existing one.
      */
     STALE_BOOTSTRAP(warning()),
     /** The leader changed often in the last ten minutes. */
@@ -139,35 +153,48 @@ public enum FindingCode {
             .from(Code.SNAPSHOT_DAMAGED, ReasonFinding::snapshotDamaged)
             .lasting()),
     /**
-     * The state machine's data is near its size limit, or the heap cannot hold a second copy of the
-     * data.
+     * The state machine's data is near the maximum size that the cluster allows, or a node has too
+     * little memory, for example for a second copy of that data.
      */
     STATE_SIZE(warning().from(Code.STATE_SIZE, ReasonFinding::stateSize).lasting()),
-    /** Clients use most of a node's connections, or of its memory for requests or watches. */
+    /**
+     * Clients use most of the connections that a node allows, or most of the memory that it sets
+     * aside for requests or for watches (subscriptions to changes of keys).
+     */
     POOL_NEARLY_FULL(warning()),
     HISTORY_SHORT(
             warning().from(Code.HISTORY_SHORT, ReasonFinding::historyShort).lasting()),
-    /** No node has the disk space to keep old log entries for as long as --keep-log asks. */
+    /**
+     * No node has enough disk space to keep old log entries for as long as the option
+     * {@code --keep-log} asks.
+     */
     REACH_SHORT(warning().dueTo(LOW_DISK)),
     /**
-     * A node cannot move old log files into its archive folder, because that is on another file
-     * system. It deletes them instead.
+     * A node deletes its old log files instead of archiving them. It cannot move them into its
+     * archive folder, because that folder is on a different file system from the log.
      */
     ARCHIVE_APART(warning()),
     STORAGE_FAULT(warning()
             .dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK, SLOW_DISK)),
     VERSIONS_DIFFER(warning()),
-    /** A node drops messages or delays its disk on purpose, as a test has told it to. */
+    /**
+     * A node drops messages or delays its disk operations on purpose, because such faults were
+     * injected for a test.
+     */
     FAULTS_INJECTED(warning().dueTo(NETWORK_SPLIT)),
-    /** Part of the file in which a node records its events, such as elections, is unreadable. */
+    /**
+     * Part of a node's journal, the file in which it records events such as elections, is
+     * unreadable.
+     */
     JOURNAL_FLAWED(warning()),
     /** The nodes were upgraded, but the cluster has not been told to use the newer data formats. */
     FEATURE_LEVEL(note()),
     /** Authentication is on, but the nodes do not use TLS. */
     PLAIN_PASSWORDS(note()),
     /**
-     * A member's option {@code --join}, the addresses at which it asks to be added, lists no other
-     * member. So it could not rejoin if it lost its disk.
+     * A member's option {@code --join}, which lists the addresses at which a node asks to be added,
+     * has the address of no other member. So the member could not rejoin by itself if it lost its
+     * disk.
      */
     STALE_JOIN(note()),
     EVEN_VOTERS(note()),
@@ -175,7 +202,10 @@ public enum FindingCode {
     SHARED_HOST(note()),
     /** A node is waiting to be added to the cluster. */
     WAITING(note()),
-    /** A node waits for the other initial members in its {@code --bootstrap} list. */
+    /**
+     * A node waits to found a cluster with the other nodes that its option {@code --bootstrap}
+     * lists.
+     */
     FORMING(note()),
     /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(note()),
@@ -191,7 +221,10 @@ public enum FindingCode {
         this.definition = definition;
     }
 
-    /** Returns the kind that stands for a problem which the client library has reported. */
+    /**
+     * Returns the kind of finding for a reason, which is a problem that the client library has
+     * detected.
+     */
     public static FindingCode of(Reason reason) {
         return Arrays.stream(values())
                 .filter(kind -> kind.definition.reason == reason.code())

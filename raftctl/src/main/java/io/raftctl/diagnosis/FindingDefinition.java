@@ -6,29 +6,30 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties of one kind of finding, that is, of one problem that raftctl can report. Each
- * constant of {@link FindingCode} builds its definition with these methods, and nothing changes it
- * afterwards.
+ * The properties of one kind of finding, such as its severity. A finding is a problem that raftctl
+ * reports. Each constant of {@link FindingCode} builds its definition by chaining the methods of
+ * this class, and nothing changes the definition afterwards.
  */
 final class FindingDefinition {
     /**
-     * Says which other findings a finding explains or is explained by. An explained finding is not
-     * reported on its own, but under the one that explains it.
+     * The part that a kind of finding plays in cause and effect. It decides which findings explain
+     * which. An explained finding is printed as a consequence of the finding that explains it, and
+     * not as a separate problem.
      */
     enum Role {
         /**
-         * It explains, and is explained by, only those kinds for which {@link #dueTo} or a special
-         * rule in {@link Causes} says so.
+         * The default role. Such a finding explains another, or is explained by another, only if
+         * {@link #dueTo} or a special case in {@link Causes} says so.
          */
         PLAIN,
         /**
-         * A node or a link has failed. That explains the symptoms of that node and, if it is a
-         * voter, the outcomes.
+         * A node or a connection has failed. A fault explains each {@link #SYMPTOM} of the same
+         * node. If that node is a voter, the fault can also explain an {@link #OUTCOME}.
          */
         FAULT,
         /**
-         * A node does not keep up, for example it lags. A fault of that node explains this, if
-         * there is one.
+         * A node does not keep up with the cluster, for example because its log lags. A
+         * {@link #FAULT} of the same node explains the symptom.
          */
         SYMPTOM,
         /** A consequence for the whole cluster, such as a lost quorum. */
@@ -64,8 +65,9 @@ final class FindingDefinition {
     }
 
     /**
-     * Declares that this kind stands for an alarm that a node raises about itself. The client
-     * library reports that alarm under {@code code}, and supplies its wording and advice.
+     * Declares that this kind of finding reports an alarm, a problem that a node states in its own
+     * status, such as a stalled disk. {@code code} is the client library's code for that alarm. The
+     * finding takes its wording and advice from the library.
      */
     FindingDefinition from(Reason.Code code) {
         reason = code;
@@ -73,8 +75,9 @@ final class FindingDefinition {
     }
 
     /**
-     * Declares that this kind stands for a problem that the client library reports under
-     * {@code code}. The given method turns that report into a finding.
+     * Declares that this kind of finding reports a problem that the client library detects.
+     * {@code code} is the library's code for the problem, and {@code method} builds the finding
+     * from the library's report.
      */
     FindingDefinition from(Reason.Code code, Function<ReasonFinding, Finding> method) {
         fromReason = method;
@@ -82,8 +85,9 @@ final class FindingDefinition {
     }
 
     /**
-     * Names further kinds that explain this one if they are found on the same node. If this kind is
-     * an outcome, they may be found on any voter.
+     * Declares that a finding of one of the given kinds explains a finding of this kind, if both
+     * concern the same node. If this kind is an {@link Role#OUTCOME}, which has no node, the
+     * explaining finding may concern any voter.
      */
     FindingDefinition dueTo(FindingCode... kinds) {
         causes = List.of(kinds);

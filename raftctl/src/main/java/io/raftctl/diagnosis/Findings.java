@@ -19,14 +19,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the findings of one poll of a cluster: its problems, each with advice. They have two
- * sources. {@code view} has the statuses that the nodes gave, and the problems that the client
- * library has found in them, which it calls "reasons". raftctl checks the same statuses with its
- * own {@link Rules}.
+ * Collects the findings of a cluster, that is, its problems, each with advice. They come from two
+ * sources, which both examine the statuses of the nodes. The client library reports problems that
+ * it calls "reasons", and raftctl adds its own checks, the {@link Rules}.
  *
- * @param ofRules what those rules have found in the view
- * @param hasKeys whether the advice is for the dashboard, and may tell the user to press a key
- * @param silentMs gives the time since a node last answered, or null if that is unknown
+ * @param view the status that each node gave when raftctl last asked, and the reasons
+ * @param ofRules what the rules have found in those statuses
+ * @param hasKeys whether the advice is for the interactive dashboard, and so may tell the user to
+ *     press a key
+ * @param silentMs gives the milliseconds since a node last answered, or null if that is unknown
  */
 public record Findings(
         ClusterView view,
@@ -63,7 +64,7 @@ public record Findings(
         return lines;
     }
 
-    /** Returns a one-line description of each root cause that is found on this node. */
+    /** Returns a one-line description of each root cause that lies in the node with this id. */
     public List<String> about(String node) {
         return causes().stream()
                 .filter(cause -> cause.nodes().contains(node))
@@ -82,9 +83,9 @@ public record Findings(
         List<Finding> all = new ArrayList<>(ofRules);
         ofReasons(false, ClusterView.DEFAULT_MAX_LAG).forEach(all::add);
         all.addAll(LinkFindings.of(view, view.brokenLinks()));
-        // A member may seem unreachable because it has moved, because it has lost its disk, or
-        // because a removed node runs in its place. Add those findings, but only for the nodes of
-        // which the client library has reported a problem.
+        // A member may be unreachable because it has moved, because it has lost its disk, or
+        // because a removed node runs at its address. Add the findings of these three kinds as
+        // explanations, but only for nodes for which the client library has reported a problem.
         Stream.concat(AddressFindings.of(view).stream(), NonMemberFindings.of(view).stream())
                 .filter(finding ->
                         FindingCode.UNREACHABLE.definition.causes.contains(finding.code()))
@@ -96,19 +97,22 @@ public record Findings(
     }
 
     /**
-     * Returns the findings of the reasons and the rules, with the longer wording of {@code raftctl
-     * doctor}. Unlike {@link #all}, it leaves out broken links, moved members and non-members,
-     * because that command looks for them itself.
+     * Returns the findings for {@code raftctl doctor}: those of the client library's reasons, in
+     * their longer wording, and those of the rules. Unlike {@link #all}, this leaves out broken
+     * connections, moved members and nodes that are not members, because {@code doctor} has its own
+     * checks for them.
      *
-     * @param maxLag the number of entries by which a voter was allowed to lag
+     * @param maxLag the number of entries beyond which a voter was counted as lagging. It is only
+     *     printed.
      */
     public List<Finding> inDetail(long maxLag) {
         return Stream.concat(ofReasons(true, maxLag), ofRules.stream()).toList();
     }
 
     /**
-     * Returns a finding for each reason. It leaves out broken links, because {@link LinkFindings}
-     * reports those, and can sum up several of them in one finding.
+     * Returns a finding for each reason, that is, for each problem that the client library has
+     * reported. Broken connections between members are left out, because {@link LinkFindings}
+     * reports those and can sum up several in one finding.
      */
     private Stream<Finding> ofReasons(boolean inDetail, long maxLag) {
         return view.reasons().stream()
@@ -139,7 +143,10 @@ public record Findings(
                 .advising(untilSpare());
     }
 
-    /** Returns the advice on which nodes not to stop until the cluster can lose one again. */
+    /**
+     * Returns the advice for a cluster that would not survive another failure: which working voters
+     * must not be stopped, and until when.
+     */
     private List<Step> untilSpare() {
         List<NodeView> usable = view.usableVoters();
         List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
@@ -190,7 +197,9 @@ public record Findings(
     }
 
     /**
-     * Returns remarks to print below the list of problems if no node answers or the quorum is lost.
+     * Returns remarks to print below the list of problems. If no node answers and a request has
+     * timed out, the remark says what a timeout can mean. If the quorum is lost, it says that stale
+     * reads still work. Otherwise there are none.
      */
     public List<Step> notes() {
         if (!view.isAnswered()) {

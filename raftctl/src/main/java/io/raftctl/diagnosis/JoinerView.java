@@ -18,14 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A joiner: a running node with an empty data directory, which waits to be added to a cluster. It
- * is either a new machine, or a member that has lost its disk and was started again under its old
- * id.
+ * What raftctl knows about a joiner: a running node with an empty data directory, which waits to be
+ * added to a cluster. A joiner is either a new machine, or a member that has lost its disk and was
+ * started again under its old id. The methods take a {@link ClusterView}, which holds the status
+ * that each node gave when raftctl last asked.
  *
- * @param diskId the random id of its data directory, which distinguishes it from a member with the
- *     same node id
- * @param stateLimit the largest replicated state that it can hold, in bytes, or 0 if that is
- *     unknown
+ * @param diskId the random id of the joiner's data directory, which distinguishes the joiner from a
+ *     member with the same node id
+ * @param stateLimit the most bytes of state machine data that the joiner can hold in memory, or 0
+ *     if that is unknown
  */
 public record JoinerView(String id, String diskId, String address, long stateLimit) {
     public static JoinerView of(Joiner joiner) {
@@ -37,8 +38,9 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns all joiners: those that have answered raftctl, and those that a member reports
-     * because they have contacted it. Nodes whose options point to another cluster are left out.
+     * Returns all known joiners: those that have answered raftctl, and those that have contacted a
+     * member and are listed in that member's status. A node that was started to found or join a
+     * different cluster is left out.
      */
     public static List<JoinerView> all(ClusterView view) {
         Map<String, JoinerView> byDisk = new LinkedHashMap<>();
@@ -67,8 +69,9 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns the joiner that has the id of this member, if the member itself does not answer. That
-     * means that the member has lost its disk. Otherwise returns null.
+     * Returns the joiner that runs in place of an unreachable member, under the same node id. Such
+     * a joiner shows that the member has lost its disk. Returns null if the member answers, or if
+     * no joiner has its id.
      */
     public static @Nullable JoinerView inPlaceOf(NodeView member, ClusterView view) {
         return member.isReachable()
@@ -80,9 +83,9 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns whether this disk id belongs to a joiner that has answered raftctl, and whose node id
-     * is that of a member that has not answered. Tables then show only the member's row, so that
-     * the id does not appear twice.
+     * Returns whether the node with this disk id is a joiner that has answered raftctl, and has the
+     * node id of an unreachable member. A table of nodes then omits the joiner's row and shows only
+     * the member's, so that the node id does not appear twice.
      */
     public static boolean standsIn(@Nullable String diskId, ClusterView view) {
         return view.nodes().stream()
@@ -94,16 +97,17 @@ public record JoinerView(String id, String diskId, String address, long stateLim
     }
 
     /**
-     * Returns whether this joiner has the member's id or address, so that it cannot simply be
-     * added.
+     * Returns whether this joiner has the same node id or the same address as the member. If so,
+     * the joiner cannot simply be added as a further member.
      */
     public boolean collidesWith(NodeView member) {
         return id.equals(member.id()) || address.equals(member.address());
     }
 
     /**
-     * Returns the learners that must be removed before this joiner can be added: those that have
-     * its id or address, but another data directory, and no longer run.
+     * Returns the learners that must be removed before this joiner can be added. Such a learner has
+     * the joiner's node id or address, but a different data directory, and seems to have stopped
+     * running.
      */
     public List<NodeView> supersededLearners(ClusterView view) {
         return view.members().stream()

@@ -11,16 +11,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A voter whose removal has not reached all members: the newest configuration no longer has it, but
- * some member still uses an older configuration in which it votes. An election may then need this
- * node, for example if it is the only one that has the newest configuration in its log.
+ * A voter that is being removed from the cluster, and whose removal has not reached all members.
+ * The newest configuration no longer lists it, but some member still uses an older configuration in
+ * which it is a voter. An election may then need this node, for example if no other node has the
+ * newest configuration in its log.
  *
- * @param hasMoved whether the node now runs at another address than that older configuration has
- *     for it
- * @param isApart whether a connection between it and a member is broken
+ * @param hasMoved whether the node now runs at a different address from the one in the older
+ *     configuration
+ * @param isApart whether a connection between the node and a member is broken, in either direction
  */
 public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
-    /** Returns all such nodes among those that have answered the poll. */
+    /**
+     * Returns the nodes that have answered raftctl and are no longer members, but that some member
+     * still lists as voters. {@code view} holds the status that each node gave when raftctl last
+     * asked.
+     */
     public static List<LeavingVoter> of(ClusterView view) {
         List<Status> members = view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))
@@ -52,8 +57,9 @@ public record LeavingVoter(NodeView node, boolean hasMoved, boolean isApart) {
     }
 
     /**
-     * Returns the advice that connects this node with the members again, so that they can elect a
-     * leader.
+     * Returns the steps with which an operator can reconnect this node to the members, so that a
+     * leader can be elected. They are to update the node's address if it has moved, and to check
+     * the network.
      */
     List<Step> reconnect() {
         String id = node.name();

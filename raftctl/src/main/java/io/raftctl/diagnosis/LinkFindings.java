@@ -16,22 +16,24 @@ import java.util.stream.Stream;
 
 /**
  * Reports members that answer raftctl, but cannot connect to each other. A link is the connection
- * that one member opens to another, so each pair of members has two, and one may fail alone.
+ * that one member opens to another, so each pair of members has two, and one may fail alone. Each
+ * result is a {@link Finding}: one problem, with advice for the operator.
  */
 public final class LinkFindings {
     private LinkFindings() {}
 
     /**
-     * Returns a finding for each pair of nodes with a broken link. If the links divide the cluster,
-     * or several pairs are affected, it adds one more finding that sums them up. The findings of
-     * the single pairs are later reported under that one.
+     * Returns the findings for the given broken links. Each affected pair of nodes normally gets
+     * one finding. A further finding reports a network partition, if the links amount to one.
+     * Another sums up the remaining network failures, if they affect several pairs. {@link Causes}
+     * later groups the findings of single pairs under these summaries.
      */
     public static List<Finding> of(ClusterView view, List<BrokenLink> links) {
         List<Finding> findings = new ArrayList<>();
         for (BrokenLink link : links) {
             boolean oneWay = links.stream().noneMatch(link::isReverseOf);
-            // If the target has moved, every link to its old address fails. AddressFindings reports
-            // that move once, so these links are left out.
+            // If the link's target has moved, every connection to its old address fails.
+            // AddressFindings reports the move once, so these links get no finding here.
             boolean moved = link.misdirected() && MemberLookup.newAddress(view, link.to()) != null;
             boolean twice = link.from().name().compareTo(link.to().name()) > 0
                     && links.stream()
@@ -59,8 +61,9 @@ public final class LinkFindings {
         MemberAdvice advice = new MemberAdvice(view);
         List<Step> steps = advice.link(link);
         if (steps.isEmpty() && hasOldMembers(view, link.from())) {
-            // The node calls an old address because its configuration is out of date. It learns the
-            // new one as soon as it catches up with the log.
+            // The connecting node uses an outdated address of its peer, because its configuration
+            // is out of date. It learns the new address when it catches up with the log, so advise
+            // waiting for that.
             steps = advice.behind(link.from().name());
         }
         return Finding.of(
@@ -88,7 +91,10 @@ public final class LinkFindings {
                 && node.status().getConfigIndex() < newest;
     }
 
-    /** Returns whether {@code whole} is a summary of several links that includes the given one. */
+    /**
+     * Returns whether {@code link} is the finding for one pair of nodes that cannot connect, and
+     * {@code whole} is a summary, such as a network partition, that covers this pair.
+     */
     static boolean includes(Finding whole, Finding link) {
         return link.code() == FindingCode.NO_CONNECTION
                 && whole.evidence().get("links") instanceof List<?> pairs
@@ -96,7 +102,8 @@ public final class LinkFindings {
     }
 
     /**
-     * Returns the pairs of nodes that the links connect, such as "n1/n2", without their direction.
+     * Returns the pairs of nodes at the ends of the links, such as "n1/n2", sorted. The direction
+     * is ignored, so a link and its reverse give one pair.
      */
     static List<String> pairs(List<BrokenLink> links) {
         return links.stream()
@@ -111,8 +118,9 @@ public final class LinkFindings {
     }
 
     /**
-     * Sums up broken links that do not divide the cluster. Nodes that fail to reach the same
-     * targets share a clause, as in "n1 and n2 cannot connect to n3".
+     * Returns one finding that sums up several broken links which do not partition the cluster. In
+     * its message, nodes that fail to reach the same peers are named together, as in "n1 and n2
+     * cannot connect to n3".
      */
     private static Finding several(ClusterView view, List<BrokenLink> links) {
         List<String> ends =

@@ -22,31 +22,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses what an operator should do about members that are missing, have moved or have lost their
- * disks. The advice is a list of steps, each of which is one line and may end in a raftctl command.
+ * Chooses what an operator should do about members that are unreachable, have moved or have lost
+ * their disks. The advice is a list of steps. Each step is one line of text, which may end in a
+ * raftctl command.
  *
- * <p>A change of members is advised only if the leader would accept it now. Otherwise the list is
- * empty, because another problem must be solved first. A <em>joiner</em> is a running node with an
- * empty data directory, which waits to be added. The <em>autopilot</em> is the leader's optional
- * feature that adds and repairs members by itself. While it does so, the advice is to wait.
+ * <p>A membership change is advised only if the cluster could carry it out now. Otherwise the
+ * change is left out, and the list may be empty, because another problem must be solved first.
  *
- * @param view the statuses that the nodes gave in one poll
+ * <p>A <em>joiner</em> is a running node with an empty data directory, which waits to be added. The
+ * <em>autopilot</em> is an optional feature with which the leader adds and repairs members
+ * automatically. While the autopilot works on a node, the advice is to wait.
+ *
+ * @param view the status that each node gave when raftctl last asked
  */
 public record MemberAdvice(ClusterView view) {
     /**
-     * The advice for a node that has so many clients that it cannot answer raftctl. It names no
-     * details, because the error that is printed before it says which limit was reached, and by
-     * whom.
+     * The advice for a node that is too busy with other clients to give raftctl its status. The
+     * text has no details, because it is printed after the node's error message. That message says
+     * which resource, such as connections, has run out, and which clients use it.
      */
     public static final Step WHEN_BUSY =
             Step.of("end the clients that crowd it, or ask again from another host");
 
-    /** A node that has answered the leader within this time is still running. */
+    /** A node counts as still running if it has answered the leader within this time. */
     private static final long RUNNING_MS = 500;
 
     /**
-     * Removing a dead voter is advised only if this many others work, so that the cluster can still
-     * tolerate the failure of a voter afterwards.
+     * The number of working voters that must remain for the removal of a dead voter to be advised.
+     * With three, the cluster can still tolerate one failure afterwards.
      */
     private static final int ENOUGH_VOTERS = 3;
 
@@ -57,7 +60,10 @@ public record MemberAdvice(ClusterView view) {
                 && view.voters().canCommit();
     }
 
-    /** Returns whether enough voters run to commit, once they know each other's addresses. */
+    /**
+     * Returns whether the running, healthy voters would be a quorum if they knew each other's
+     * current addresses.
+     */
     private boolean couldCommit() {
         return view.voters()
                         .surplus(node -> MemberLookup.canVote(view, node)
@@ -65,7 +71,10 @@ public record MemberAdvice(ClusterView view) {
                 >= 0;
     }
 
-    /** Returns the advice to wait if the node runs and the autopilot is repairing it, or null. */
+    /**
+     * Returns the advice to wait, if the node with this id is running and the autopilot is adding
+     * or repairing it. Otherwise returns null.
+     */
     private @Nullable List<Step> byAutopilot(String id) {
         boolean lags =
                 view.allCalled(id).stream().anyMatch(node -> view.fitness(node) == Fitness.LAGGING);
@@ -88,9 +97,13 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the values that the advice for this node may quote: what the autopilot does for it,
-     * and its size limit if it is too small to join. The same problem on two nodes is reported
-     * once, with one piece of advice, only if these values are equal.
+     * Returns the details that can make the advice for the node with this id differ from the advice
+     * for another node. Callers pass them to {@link Finding#groupedBy}, so that the same problem on
+     * two nodes is reported only once if these details are equal.
+     *
+     * <p>One detail is the autopilot's current task for the node, if there is one. The other
+     * applies to a joiner that has too little memory for the cluster's data: it is the amount of
+     * data that the joiner can hold.
      */
     List<Object> adviceValues(String id) {
         List<Object> values = new ArrayList<>();
@@ -107,7 +120,11 @@ public record MemberAdvice(ClusterView view) {
         return values;
     }
 
-    /** Returns the steps for a damaged log, or none while no leader could supply a new one. */
+    /**
+     * Returns the steps for the member with this id, whose log is damaged. The advice is to discard
+     * the log, so that the leader sends it again, or to wait if the autopilot is already repairing
+     * the member. There are no steps while the cluster has no working leader and quorum.
+     */
     List<Step> damaged(String id) {
         List<Step> wait = byAutopilot(id);
         if (wait != null || !canChange()) {
@@ -120,8 +137,10 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the command that gives the cluster the new address of a member, or no step if it
-     * would not help now. The command also works without a leader, as long as a quorum is running.
+     * Returns the steps for a member that now runs at {@code address}. Normally that is the command
+     * {@code member update}, which also works without a leader as long as a quorum is running. The
+     * advice is to wait if the autopilot is already repairing the member. There are no steps if the
+     * command would not help now.
      */
     public List<Step> moved(NodeView member, String address) {
         List<Step> wait = byAutopilot(member.name());
@@ -137,9 +156,10 @@ public record MemberAdvice(ClusterView view) {
                 : canChange() && !address.equals(member.address());
         List<NodeView> lasting = view.voters().current();
         if (helps && member.isVoter() && !lasting.contains(member)) {
-            // A change of members is removing this voter, and the next leader may complete that at
-            // once, so a command that names it could fail. Name a voter that stays instead: any
-            // update also tells the nodes where all others are.
+            // A membership change is removing this voter. The next leader may complete the removal
+            // at once, and a command that names the voter would then fail. So name a voter that
+            // stays instead. That works too, because "member update" always tells the nodes the
+            // current addresses of all members.
             return lasting.stream()
                     .filter(NodeView::isReachable)
                     .limit(1)
@@ -158,8 +178,9 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps if an outdated address keeps this member from the others: it has moved, or
-     * it calls a peer that has moved. Otherwise returns null.
+     * Returns the steps for a member that is cut off by an outdated address: either the member has
+     * moved, or it connects to the old address of a peer that has moved. Returns null if the member
+     * has not moved and there is no advice for such a peer.
      */
     @Nullable
     List<Step> ifMoved(NodeView member) {
@@ -186,9 +207,10 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps that let a cluster without a leader elect one. If enough voters run, the
-     * advice is to correct their addresses or their network. If not, the stopped ones must be
-     * started. Recovery from lost logs is only mentioned as a last resort.
+     * Returns the steps that let a cluster without a leader elect one. If enough voters are
+     * running, the advice is to correct their addresses or check their network. If too few are
+     * running, the advice is to start stopped voters. Disaster recovery, for logs that are lost for
+     * good, is mentioned only as a last resort.
      */
     List<Step> noLeader() {
         int votes = MemberLookup.missingVotes(view);
@@ -254,8 +276,9 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the step that starts the nodes. It says "restart" if one of them has timed out rather
-     * than refused the connection, because its process may hang.
+     * Returns the step that tells the operator to start the nodes. {@code where} names their hosts
+     * in the text. The step says "restart" if a request to one of the nodes has timed out, because
+     * that node's process may still exist but hang.
      */
     private static Step start(List<NodeView> nodes, String where) {
         List<String> ids = nodes.stream().map(NodeView::name).toList();
@@ -267,14 +290,15 @@ public record MemberAdvice(ClusterView view) {
     /**
      * Returns the steps for a member that does not answer raftctl.
      *
-     * @param mayBeLost whether it has been silent for so long that the advice should also say how
-     *     to replace it
+     * @param mayBeLost whether the member may be gone for good, because it has been silent for a
+     *     long or unknown time. The advice then also says how to replace or remove it.
      */
     public List<Step> unreachable(NodeView node, boolean mayBeLost) {
         String id = node.name();
-        // If the autopilot has a task for this very node (the same disk and address), that task
-        // merely waits for the node to come back. The autopilot cannot start a process, so the
-        // operator must not be told to wait too.
+        // The autopilot may have a task for this unreachable node itself (the same data directory
+        // and address), as opposed to a successor with the same id. Such a task only waits for the
+        // node to come back, because the autopilot cannot start a process. So the operator must not
+        // be told to wait as well.
         boolean isAwaited = view.autopilotTasks().stream()
                 .anyMatch(task -> Objects.equals(task.diskId(), node.diskId())
                         && task.address().equals(node.address()));
@@ -335,9 +359,10 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns whether a member can forward our requests to a node that we cannot reach. No field of
-     * the status says so, but forwarding came in release 1.0.0, and so did the status field for the
-     * leader priority. So the presence of that field is used as the sign.
+     * Returns whether the member with this id can forward raftctl's requests to a node that raftctl
+     * cannot reach directly. A member's status does not say so explicitly. But forwarding was added
+     * in release 1.0.0, together with the status field for the leader priority, so this method
+     * tests whether that field is present.
      */
     private boolean canRelay(String id) {
         return view.allCalled(id).stream()
@@ -346,8 +371,11 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps with which another node takes a missing member's place, or null if none
-     * can.
+     * Returns the steps with which another node, a joiner or a learner, takes the place of an
+     * unreachable member. Returns null if no node can do so now, and the caller should give its
+     * usual advice, such as to restart the member. Returns an empty list if there is nothing to
+     * advise yet, for example because the member has lost its disk and the cluster cannot change
+     * its members now.
      */
     private @Nullable List<Step> bySuccessor(NodeView member) {
         if (!canChange()) {
@@ -372,18 +400,18 @@ public record MemberAdvice(ClusterView view) {
         }
         String text = "let " + learner.name() + " take its place:";
         List<String> replace = List.of("member", "replace", member.name(), learner.name());
-        // Advise a plain replacement only if the voter has lost its disk, or the learner was added
-        // to replace it. Otherwise advise a start first: the voter may only be restarting, and a
-        // replaced voter can never return.
+        // Advise only the replacement if the voter has lost its disk, or if the learner has the
+        // voter's id and so was added to replace it. Otherwise advise starting the voter first: it
+        // may only be restarting, and once replaced it can never return.
         return MemberLookup.hasLostDisk(view, member) || learner.name().equals(member.name())
                 ? List.of(Step.of(text).command(replace))
                 : List.of(start(member), Step.of("or " + text).command(replace).otherwise());
     }
 
     /**
-     * Returns a learner that is up to date and could replace the voter, or null. If another member
-     * has the same id as the voter, only that one is considered, since it was added as the
-     * replacement.
+     * Returns a learner that is up to date and could replace the voter, or null if there is none.
+     * If a second member has the voter's id, only that member is considered, because it was added
+     * as the voter's replacement.
      */
     @Nullable
     NodeView spareLearner(NodeView voter) {
@@ -399,16 +427,17 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps that make a joiner a member. If a member already has its id or address, the
-     * joiner replaces that member, unless that member is still running with its data.
+     * Returns the steps that make a joiner a member. If an existing member has the joiner's id or
+     * address, the advice is to replace that member with the joiner. The exception is a member that
+     * is still running with its data.
      */
     public List<Step> join(JoinerView joiner) {
         String id = joiner.id();
         NodeView twin = twinOf(joiner);
         if (twin != null) {
-            // This step is only text. A step can also carry an action and a node id, on which a
-            // program can act. But here two nodes have that id, and a program might wipe the wrong
-            // one.
+            // This step is deliberately plain text. Step.deed would add an action and a node id for
+            // programs that carry out advice. But here the joiner and a working member have the
+            // same id, so such a program might wipe the member.
             return List.of(Step.of("start it empty with its own --id; " + id + " runs at "
                     + twin.actualAddress()));
         }
@@ -465,8 +494,9 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the member that has the joiner's id and still runs with its data at another address,
-     * or null. If there is one, the joiner was started with a wrong id, and must not replace it.
+     * Returns the member that has the joiner's id and is still running, with its data, at a
+     * different address. Returns null if there is none. If such a member exists, the joiner was
+     * started with the wrong id, and must not replace the member.
      */
     public @Nullable NodeView twinOf(JoinerView joiner) {
         return view.allCalled(joiner.id()).stream()
@@ -479,8 +509,9 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps for a member that lags. There are none while the disk of the leader has
-     * stalled, because the leader then cannot read the entries that the member lacks.
+     * Returns the steps for a member whose log lags: wait for it to catch up, or else check its
+     * connection to the leader. There are no steps while the leader's disk has stalled, because the
+     * leader then cannot read the entries that the member lacks.
      */
     List<Step> behind(String node) {
         NodeView leader = view.leaderNode();
@@ -515,7 +546,9 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the steps if no node has given its status, but some have answered that they are busy.
+     * Returns the steps for the case that no node has given its status, but some have replied that
+     * they are too busy. If other addresses refuse connections, the first step is to start raftd
+     * there.
      */
     public List<Step> whenOnlyBusyNodesAnswer() {
         List<String> refusing = view.nodes().stream()

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers questions about the members of a cluster, such as which have failed, moved or lost their
- * disks. The answers come from a {@link ClusterView}, the statuses that the nodes gave in one poll.
+ * disks. The answers come from a {@link ClusterView}, which holds the status that each node gave
+ * when raftctl last asked.
  *
  * <p>A member is identified by its id together with its <em>disk id</em>, the random id of its data
- * directory. A node that starts with an empty directory is therefore not the member whose id it
- * has.
+ * directory. If a member is restarted with an empty directory, it gets a new disk id. It then
+ * counts as a different node, although its id is the same.
  */
 public final class MemberLookup {
     private static final int SHOWN_DISK = 8;
@@ -29,9 +30,10 @@ public final class MemberLookup {
     private MemberLookup() {}
 
     /**
-     * Returns the node that a health problem ({@code reason}) is about, or null. Several nodes can
-     * have the same id, so this method also compares each node's reachability and membership with
-     * the problem.
+     * Returns the node that a health problem ({@code reason}) is about, or null if the problem
+     * names no known node. The problem gives only an id, and several nodes can have the same id. So
+     * this method picks an unreachable node for UNREACHABLE, and a reachable node for any other
+     * problem. For OTHER_CLUSTER, the node must also not be a member.
      */
     public static @Nullable NodeView subject(ClusterView view, Reason reason) {
         boolean reachable = reason.code() != Reason.Code.UNREACHABLE;
@@ -70,8 +72,8 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether the member could vote: it runs, at whatever address, and has not lost any of
-     * its log.
+     * Returns whether the member could vote in an election: it is running, possibly at a new
+     * address, and it has not lost any of its log.
      */
     static boolean canVote(ClusterView view, NodeView member) {
         return (member.isReachable()
@@ -97,10 +99,10 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns the member's new address, or null if the member has not moved. For a reachable
-     * member, the configured address is compared with the one at which the member really runs
-     * ({@link NodeView#actualAddress}). For an unreachable member, this method uses the address
-     * that the member has announced to its peers.
+     * Returns the address at which the member now runs, if that differs from its address in the
+     * Raft configuration. Otherwise returns null. If the member has answered raftctl, the new
+     * address is its {@link NodeView#actualAddress}. If it has not, the new address is the one that
+     * the member has announced when it connected to its peers.
      */
     public static @Nullable String newAddress(ClusterView view, NodeView member) {
         if (member.status() != null) {
@@ -120,8 +122,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether the member does not answer, while a node with its id but another data
-     * directory does. A node that is evidently meant for another cluster does not count.
+     * Returns whether the member seems to have lost its data directory: the member does not answer,
+     * but a node with the same id and a different data directory is running. That second node is
+     * ignored if it belongs to another cluster or was started to join one.
      */
     public static boolean hasLostDisk(ClusterView view, NodeView member) {
         return JoinerView.inPlaceOf(member, view) != null
@@ -136,8 +139,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether the node belongs to another cluster with several voters. A cluster of one
-     * does not count, because a member that has lost its disk may have founded it by mistake.
+     * Returns whether the node belongs to a different cluster, and that cluster has several voters.
+     * A cluster with a single voter does not count, because one of our own members may have founded
+     * it by mistake after losing its disk.
      */
     private static boolean isNeighbour(ClusterView view, NodeView node) {
         Status status = node.status();
@@ -148,9 +152,11 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether a node with an empty data directory was started to found or join another
-     * cluster, judging by its options and by the nodes that it has found through them. Such a node
-     * must not be added here, even if it has the id or the address of one of our members.
+     * Returns whether the node has an empty data directory and was started to found or join a
+     * different cluster. The evidence is the node's options {@code --bootstrap} and {@code --join},
+     * and the disk ids of the nodes that it has found at the addresses in those options (its
+     * "seeds"). Such a node must not be added to this cluster, even if it has a member's id or
+     * address.
      */
     public static boolean seeksAnotherCluster(ClusterView view, NodeView node) {
         Status status = node.status();
@@ -174,8 +180,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns whether the node has the option {@code --join}, the addresses at which it asks to be
-     * added, and none of them can be that of another member.
+     * Returns whether the node's option {@code --join} is set, but does not lead to this cluster.
+     * The option lists the addresses at which the node asks to be added. It is stale if each of
+     * them clearly differs from the addresses of all other members.
      */
     public static boolean hasStaleJoin(ClusterView view, Status node) {
         return node.getJoinCount() > 0
@@ -186,8 +193,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns a name for the member that commands accept: its id, followed by the start of its disk
-     * id if another member has the same id.
+     * Returns a name that identifies the member in raftctl commands. That is normally its id. If
+     * another member has the same id, a slash and the start of the disk id are appended, as in
+     * "n2/3fa85f64".
      */
     public static String uniqueName(ClusterView view, NodeView member) {
         return view.allCalled(member.name()).size() < 2 || member.diskId() == null
@@ -195,7 +203,10 @@ public final class MemberLookup {
                 : member.name() + "/" + member.diskId().substring(0, SHOWN_DISK);
     }
 
-    /** Returns whether the member has received entries that it has not acknowledged. */
+    /**
+     * Returns whether the member's log has entries that the member has not acknowledged to the
+     * leader, which suggests that they have arrived but are not on its disk yet.
+     */
     public static boolean hasUnstoredEntries(NodeView node) {
         return node.isUp()
                 && node.status() != null
@@ -215,8 +226,9 @@ public final class MemberLookup {
 
     /**
      * Returns whether the leader runs an old release that refuses two members at one address, even
-     * while one replaces the other. Such a leader is recognized by the absence of a field that only
-     * newer releases put into their status: the time by which a follower may lag.
+     * while one replaces the other. Such a leader is recognized by a field that is missing from its
+     * status: newer leaders report, for each follower, by how many milliseconds it may lag. The
+     * missing field reads as 0.
      */
     public static boolean needsUniqueAddresses(ClusterView view) {
         return view.leaderNode() != null

@@ -15,8 +15,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the ROLE, STATE and LAG cells of a node's row in the table of nodes. Both {@code raftctl
- * status} and the dashboard show this table.
+ * Computes the text of the columns ROLE, STATE and LAG for one node in the table of a cluster's
+ * nodes. Both {@code raftctl status} and the dashboard show that table. The input is a
+ * {@link ClusterView}, which holds the status that each node gave when raftctl last asked.
  */
 public final class NodeStateText {
     private NodeStateText() {}
@@ -89,8 +90,9 @@ public final class NodeStateText {
     }
 
     /**
-     * Returns the colour for the STATE cell: BAD if the node seems to be down, WARNING if it has
-     * another problem or only other members can reach it, and PLAIN otherwise.
+     * Returns the colour of the node's STATE cell. It is BAD if the node seems to be down. It is
+     * WARNING if the node has some other problem, or if other members can reach it but raftctl
+     * cannot. Otherwise it is PLAIN.
      */
     public static Tone tone(ClusterView view, NodeView node) {
         if (!node.isReachable()) {
@@ -122,7 +124,10 @@ public final class NodeStateText {
         return NodeRole.PRECANDIDATE.word().equals(role) ? NodeRole.CANDIDATE.word() : role;
     }
 
-    /** Returns the LAG cell, or null if the lag is unknown or the node does not answer. */
+    /**
+     * Returns the LAG cell: the number of log entries by which the node is behind. Returns null if
+     * that number is unknown or the node does not answer.
+     */
     public static @Nullable Long lag(NodeView node) {
         return node.progress() == null || !node.isReachable()
                 ? null

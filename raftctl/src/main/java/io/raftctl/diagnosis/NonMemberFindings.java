@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reports nodes that answer but are not members of the cluster. Such a node may be waiting to join,
- * or it may have been removed. It may also have lost its disk, or it may belong to another cluster.
+ * Reports nodes that answer raftctl but are not members of the cluster. Such a node may be waiting
+ * to join, may have been removed, may have lost its disk, or may belong to another cluster. Each
+ * result is a {@link Finding}: one problem, with advice for the operator. The input is a
+ * {@link ClusterView}, which holds the status that each node gave when raftctl last asked.
  */
 public final class NonMemberFindings {
     private NonMemberFindings() {}
@@ -33,11 +35,12 @@ public final class NonMemberFindings {
                 .flatMap(node ->
                         Stream.ofNullable(node.status()).map(status -> new Answer(node, status)))
                 .filter(answer -> answer.node().membership() == Membership.NONE)
-                // If the cluster exists but no answer lists its members, every node looks like a
-                // non-member, so report none.
+                // If the cluster's id is known but no node has listed the members, every node looks
+                // like a non-member. Report none of them in that case.
                 .filter(answer -> view.clusterId() == null || !view.members().isEmpty())
-                // If no node of a cluster has answered, the client library reports the damaged
-                // nodes itself. Do not repeat that.
+                // Skip nodes with damaged data if the cluster's id is unknown. In that case the
+                // client library already reports each of them as DAMAGED, and a finding here would
+                // repeat that.
                 .filter(answer -> !answer.node().isDamaged() || view.clusterId() != null)
                 .map(answer -> finding(view, answer)
                         .with("address", answer.node().address())
@@ -98,8 +101,8 @@ public final class NonMemberFindings {
     }
 
     /**
-     * Reports a node with an empty data directory. It is either new, or a member that has lost its
-     * disk.
+     * Returns the finding for a node with an empty data directory. The node is either new, or a
+     * member that has lost its disk, or meant for a different cluster.
      */
     private static Finding empty(ClusterView view, Answer nonMember) {
         if (view.clusterId() == null) {
@@ -133,7 +136,9 @@ public final class NonMemberFindings {
     }
 
     /**
-     * Reports an empty node whose options point to another cluster, so that it must not be added.
+     * Returns the finding for a node that has an empty data directory, but was started to found or
+     * join a different cluster. The advice does not suggest adding it to this cluster, but only how
+     * to restart it if it does belong here.
      */
     private static Finding stranger(ClusterView view, Answer nonMember) {
         String address = nonMember.node().address();
@@ -153,8 +158,9 @@ public final class NonMemberFindings {
     }
 
     /**
-     * Returns whether the node's removal from the cluster is committed. Until then, an election may
-     * still need its vote, so the operator must not be told to stop it.
+     * Returns whether the node was removed from the cluster, and that removal is committed. Before
+     * the commit, an election may still need the node's vote, so the operator must not be told to
+     * stop the node.
      */
     private static boolean isRemoved(ClusterView view, Answer nonMember) {
         return MemberState.REMOVED.is(nonMember.status().getState())
@@ -166,9 +172,9 @@ public final class NonMemberFindings {
     }
 
     /**
-     * Reports an empty node that waits to found or join a cluster. The node's own explanation of
-     * why it waits (its "hint") is added, unless the hint suggests the same command as the finding
-     * does.
+     * Returns the finding for a node that has an empty data directory and waits to found or join a
+     * cluster. The node's status may have a "hint", a sentence in which the node says why it waits.
+     * The finding quotes that hint, unless the hint suggests the same command as the finding does.
      */
     private static Finding waiting(Answer nonMember) {
         String name = nonMember.name();

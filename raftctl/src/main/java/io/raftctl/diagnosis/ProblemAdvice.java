@@ -17,16 +17,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses what an operator should do about problems of disks, memory and links, and about a cluster
- * that has not formed. Each step is one line of advice, which may end in a raftctl command.
+ * Chooses what an operator should do about problems with disks, memory and connections between
+ * nodes, and about a cluster that has not formed yet. The advice is a list of steps. Each step is
+ * one line of text, which may end in a raftctl command.
  *
- * @param view the statuses that the nodes gave in one poll
- * @param hasKeys whether the advice is for the dashboard, and may tell the user to press a key
+ * @param view the status that each node gave when raftctl last asked
+ * @param hasKeys whether the advice is for the interactive dashboard, and so may tell the user to
+ *     press a key
  */
 record ProblemAdvice(ClusterView view, boolean hasKeys) {
     /**
-     * The approximate memory that one lease takes in the replicated state. A lease gives keys a
-     * time to live.
+     * The approximate memory that one lease takes in the state machine. A lease is a timer to which
+     * clients attach keys, so that the keys are deleted when it expires.
      */
     private static final long LEASE_BYTES = 192;
 
@@ -34,7 +36,11 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
         return new MemberAdvice(view);
     }
 
-    /** Advises what to do if no node that answers knows the members of a cluster. */
+    /**
+     * Returns the steps for the case that nodes answer, but none of them knows a cluster's members.
+     * Depending on the state of those nodes, the advice is to start the other members, to start the
+     * other founders of a new cluster, or to add the nodes to an existing cluster.
+     */
     List<Step> form() {
         if (view.has(Reason.Code.DAMAGED) || view.clusterId() != null) {
             return List.of(
@@ -61,8 +67,9 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
     }
 
     /**
-     * Advises on a member that answers the leader but stores no entries. If the entries have
-     * reached it, its disk is to blame, and otherwise its link to the leader.
+     * Returns the steps for a member that answers the leader but acknowledges no new entries. If
+     * the entries have reached the member, the advice is to check its disk. Otherwise it is to
+     * check the member's connection to the leader.
      */
     List<Step> unstall(NodeView node) {
         String id = node.name();
@@ -82,8 +89,9 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                 && status.getFaults().getLinksCount() == 0
                 && node.progress() != null
                 && node.progress().lastContactMs() == null) {
-            // The node follows the leader and its connections work, but it has not answered in this
-            // term. It must store the new term before it may answer, so suspect its disk.
+            // The node knows the current leader and its connections work, but it has not answered
+            // that leader once. A node must write the leader's term to disk before it may answer,
+            // so suspect its disk.
             return List.of(
                     Step.deed(Deed.MEND_DISK, "check the disk of " + node.name(), node.name())
                             .thenRun("wait", "caught-up=" + node.name()));
@@ -93,9 +101,9 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                         "check the network between " + node.name() + " and " + view.leader(),
                         node.name());
         if (status != null && status.getCluster().isEmpty()) {
-            // The node has just been added, and answers the leader only once it has created its
-            // log. A full disk prevents that, and we cannot see one, because the node reports no
-            // free space yet.
+            // The node has just been added, and answers the leader only after it has created its
+            // log. A full disk would prevent that. raftctl cannot rule out a full disk, because a
+            // node does not report its free space before it has joined.
             return List.of(
                     link,
                     Step.deed(Deed.FREE_DISK, "check that its disk has free space", node.name()));
@@ -107,9 +115,10 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
     }
 
     /**
-     * Returns whether leases that have no keys attached take over a quarter of the replicated
-     * state. It counts only the leases in excess of the number of keys, as if each key had its own
-     * lease, so it never overestimates.
+     * Returns whether leases without any attached key take more than a quarter of the node's state
+     * machine data, which suggests that a client leaks them. The status has only the total numbers
+     * of leases and keys. A key has at most one lease, so the difference of the two is a lower
+     * bound for the number of leases without keys.
      */
     private static boolean hasLeakedLeases(NodeView node) {
         Status status = node.status();
@@ -122,8 +131,11 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
     }
 
     /**
-     * Advises on a lack of memory. If {@code node} is null, the replicated state is near its size
-     * limit. Otherwise, the heap of that node could not hold a second copy of the state.
+     * Returns the steps for a lack of memory.
+     *
+     * @param node the node whose heap could not hold a second copy of the state machine's data, or
+     *     null if the problem is instead that this data is near the maximum size that the cluster
+     *     allows
      */
     List<Step> makeRoom(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
@@ -157,7 +169,11 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
                                 node.name()));
     }
 
-    /** Advises on a disk that is nearly full. A leader should hand over first, if it can. */
+    /**
+     * Returns the steps for a node whose disk is nearly full. The advice is to free space. If the
+     * node is the leader and a healthy voter could take over, the advice is to transfer leadership
+     * first.
+     */
     List<Step> freeDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {

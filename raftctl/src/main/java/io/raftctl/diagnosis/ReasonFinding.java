@@ -23,18 +23,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a reason into a finding. A reason is a problem that the client library has found in a poll
- * of the cluster, and has only a code, a node and one sentence. The finding adds the advice, the
- * measurements that {@code raftctl doctor} prints as evidence, and any longer wording.
+ * Turns one reason into a finding. A <em>reason</em> is a problem that the client library has
+ * detected in the statuses of a cluster's nodes. It has only a code, a node id and one sentence.
+ * The <em>finding</em> adds advice for the operator, the measurements that {@code raftctl doctor}
+ * prints as evidence, and sometimes a longer description.
  *
- * <p>Each kind of finding has one method here, and that kind's row in {@link FindingCode} names the
- * method. The method also passes the values that the texts show to {@link Finding#groupedBy}, so
- * that nodes with the same problem are reported together.
+ * <p>The constants of {@link FindingCode} say which method of this class builds which kind of
+ * finding. Most of these methods pass the values that appear in the finding's text to
+ * {@link Finding#groupedBy}. Nodes with the same problem and equal values are then reported
+ * together.
  */
 final class ReasonFinding {
     /**
-     * A node that has been silent for less than this time may just be restarting, so the advice
-     * does not yet suggest replacing it.
+     * How long a restart is assumed to take at most. The advice for an unreachable node does not
+     * suggest replacing it while it is known to have been silent for less than this time.
      */
     private static final long RESTART_MS = 60_000;
 
@@ -49,15 +51,25 @@ final class ReasonFinding {
     private final ProblemAdvice advice;
     private final String id;
 
-    /** The node that the reason is about, or null if it is about the whole cluster. */
+    /**
+     * The node that the reason is about. It is null if the reason is about the whole cluster, or if
+     * the node is not found.
+     */
     private final @Nullable NodeView node;
 
-    /** What that node has reported. All fields are unset if there is no such report. */
+    /**
+     * The status that {@link #node} gave to raftctl. If there is no node, or it has not answered,
+     * this is an empty status with all fields unset.
+     */
     private final Status status;
 
     /**
-     * @param inDetail whether to use the longer wording of {@code doctor}
-     * @param maxLag the number of entries by which a voter was allowed to lag
+     * Prepares to turn {@code reason} into a finding.
+     *
+     * @param findings supplies the statuses of all nodes, and how long each node has been silent
+     * @param inDetail whether to use the longer wording of {@code raftctl doctor}
+     * @param maxLag the number of entries beyond which a voter was counted as lagging. It is only
+     *     printed.
      */
     ReasonFinding(Findings findings, Reason reason, boolean inDetail, long maxLag) {
         this.findings = findings;
@@ -78,9 +90,10 @@ final class ReasonFinding {
     }
 
     /**
-     * Returns a finding with the reason's sentence and these steps. A finding also names a single
-     * command for scripts ({@link Finding#next}). That is the first command among the steps. If
-     * they have none, it is the command that waits for the node to catch up.
+     * Returns a finding that has the reason's sentence as its message, and the given steps as its
+     * advice. Every finding also suggests a single command for scripts ({@link Finding#next}). This
+     * method takes the first command among the steps. If the steps have no command, it takes {@code
+     * raftctl wait caught-up=ID} for the reason's node.
      */
     private Finding advising(List<Step> steps) {
         List<String> first = Steps.firstCommand(steps);
@@ -100,8 +113,9 @@ final class ReasonFinding {
     }
 
     /**
-     * Returns the advice that comes with the node's own alarm, if the reason stands for an alarm
-     * that a node has raised about itself. If not, it returns {@code otherwise}.
+     * Returns the advice that belongs to the alarm from which the reason was made. An alarm is a
+     * problem that a node states in its own status, such as a stalled disk. Returns
+     * {@code otherwise} if the reason was not made from an alarm.
      */
     private List<Step> alarmStepsOr(List<Step> otherwise) {
         NodeAlarm alarm = NodeAlarm.behind(reason, view);
@@ -109,9 +123,10 @@ final class ReasonFinding {
     }
 
     /**
-     * Returns the element of {@code reported}, a list of warnings or alarms from the node's status,
-     * from which this reason was made. Returns null if there is none. A node can have several
-     * reasons with one code, and they are in the same order as the elements of that list.
+     * Returns the warning or alarm from which the reason was made, or null if there is none.
+     * {@code reported} is the list in the node's status that gives rise to reasons with this code.
+     * The client library makes one reason from each element, in order. So the node's second reason
+     * with this code, for example, belongs to the second element.
      */
     private <T> @Nullable T sourceAmong(List<T> reported) {
         int position = view.reasons().stream()
@@ -131,7 +146,8 @@ final class ReasonFinding {
             return finding;
         }
         Quorum quorum = Objects.requireNonNull(view.quorum());
-        // doctor prints the code NO_QUORUM just before the message, which need not repeat it.
+        // "raftctl doctor" prints the code NO_QUORUM just before the message, so use a message that
+        // does not say "no quorum" again.
         return finding.inFull(quorum.outage())
                 .advising(Stream.concat(finding.steps().stream(), findings.notes().stream())
                         .toList())
@@ -142,9 +158,10 @@ final class ReasonFinding {
     }
 
     /**
-     * Reports that a quorum is up but has no leader. With the longer wording of {@code doctor}, it
-     * also says if no election can succeed. That is so if too many voters are "rebuilding": they
-     * have lost log entries, and must not vote until a leader has resent those.
+     * Returns the finding for a cluster in which a quorum of voters is running, but none is the
+     * leader. For {@code raftctl doctor}, the finding also says whether an election is impossible.
+     * It is impossible if too many voters are "rebuilding": they have lost log entries, and must
+     * not vote until a leader has sent them those entries again.
      */
     Finding noLeader() {
         List<Step> steps = new RescueAdvice(view).before(members.noLeader());
@@ -211,7 +228,10 @@ final class ReasonFinding {
                 : finding;
     }
 
-    /** Returns the ids of the members that report that they have no connection to the node. */
+    /**
+     * Returns the ids of the members whose statuses say that they cannot connect to the node that
+     * the reason is about.
+     */
     private List<String> unconnectedMembers() {
         return view.members().stream()
                 .filter(member -> member.status() != null
@@ -270,7 +290,8 @@ final class ReasonFinding {
             return advising(Step.run("clients"));
         }
         long entry = status.getAppliedIndex() + 1;
-        // The command gets a long timeout, because applying the entry may keep the disk busy too.
+        // Suggest looking at the log entry that the node is busy applying. The suggested command
+        // has a long timeout, because applying the entry may keep the node's disk busy too.
         return advising(Step.run(
                         "log",
                         "show",
@@ -352,8 +373,15 @@ final class ReasonFinding {
     }
 
     /**
-     * Reports a lack of memory. The node may have sent a warning about its settings, in its own
-     * words. Otherwise the replicated state is too large for its limit or for the node's heap.
+     * Returns the finding for a lack of memory. The reason has one of two sources.
+     *
+     * <p>The first is a warning in a node's status that the node's settings, such as its size
+     * limits, need more memory than it has. The finding then repeats the node's own words and
+     * advice, and is combined only with findings of other nodes that have the same warning.
+     *
+     * <p>The second is the client library's own check. It has found that the state machine's data
+     * is near the maximum size that the cluster allows, or that a node's heap could not hold a
+     * second copy of that data.
      */
     Finding stateSize() {
         Finding finding = advising(alarmStepsOr(advice.makeRoom(node))).suggesting(WIDE_STATUS);
@@ -361,7 +389,8 @@ final class ReasonFinding {
         if (warning == null) {
             return finding.startingWithAWord().groupedBy();
         }
-        // The node has worded this sentence, so only the text shows whether it may be capitalized.
+        // The message is the node's own text. It may be capitalized unless it starts with the
+        // node's id.
         return (warning.getProblem().startsWith(id + " ") ? finding : finding.startingWithAWord())
                 .groupedBy(warning.getProblem(), warning.getNext());
     }
@@ -386,7 +415,11 @@ final class ReasonFinding {
                 .groupedBy(status.getSnapshotDamage());
     }
 
-    /** Reports an alarm that the node has raised about its disk or its TLS settings. */
+    /**
+     * Returns the finding for an alarm, a problem that a node states in its own status, such as a
+     * stalled disk or a certificate that expires soon. This method is used for each kind of finding
+     * for which {@link FindingCode} names no other.
+     */
     Finding alarm() {
         Finding plain = advising(alarmStepsOr(List.of()));
         Finding finding = reason.code().isTlsWarning() ? plain.withStepInBrief() : plain;
@@ -413,8 +446,10 @@ final class ReasonFinding {
     }
 
     /**
-     * Completes a finding with the code ALARM. That code stands for a full disk, and also for any
-     * alarm of a newer release that this raftctl does not know.
+     * Completes a finding with the code ALARM, which stands either for a full disk or for an alarm
+     * of a newer node that this raftctl does not know. The result is combined only with findings of
+     * other nodes that have the same alarm. Its message may be capitalized only for a full disk,
+     * because that message does not start with a node's id.
      */
     private Finding fullDiskOrUnknown(Finding finding) {
         String alarm = sourceAmong(status.getAlarmsList().stream()

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 
 /**
  * Chooses what an operator should do about running nodes that have lost their files and cannot
- * rewrite them, for example because the data directory was deleted. Such a node has its data only
- * in memory, and loses it when it stops. So the advice stops it only if the other voters still have
- * a quorum, or after a backup has been saved.
+ * write them again, for example because the data directory was deleted. Such a node has its data
+ * only in memory, and loses that data when it stops. So the operator is told to stop the node only
+ * if the other voters still have a quorum, or after saving a backup.
  *
- * @param view the statuses that the nodes gave in one poll
+ * @param view the status that each node gave when raftctl last asked
  */
 record RescueAdvice(ClusterView view) {
     private static final String FILE = "rescue.snap";
@@ -32,9 +32,9 @@ record RescueAdvice(ClusterView view) {
     }
 
     /**
-     * Returns whether too few voters still have their files for a quorum. Voters that are down
-     * count as still having their files, and so do those whose directory was only moved or made
-     * inaccessible.
+     * Returns whether the voters that still have their files are too few for a quorum. A voter that
+     * is down is assumed to have its files. So is a voter whose data directory was only moved or
+     * made inaccessible.
      */
     private boolean isQuorumLost() {
         return view.voters()
@@ -43,9 +43,12 @@ record RescueAdvice(ClusterView view) {
     }
 
     /**
-     * Adapts the usual advice for a cluster that takes no writes. If a voter has its data only in
-     * memory, a backup comes first, or replaces the advice if the quorum is lost for good. If
-     * directories were only moved or made inaccessible, the advice is to undo that.
+     * Adapts {@code steps}, the usual advice for a cluster that accepts no writes, to nodes that
+     * have lost their files. If no node has, the steps are returned unchanged.
+     *
+     * <p>If a voter has its data only in memory, a step that saves a backup is put first. That step
+     * is the only one if too few voters still have their files for a quorum. If data directories
+     * were merely moved or made inaccessible, the only advice is to undo that.
      */
     List<Step> before(List<Step> steps) {
         List<Step> cures =
@@ -62,8 +65,8 @@ record RescueAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the step that gives a node its directory back, if it was only moved or made
-     * inaccessible.
+     * Returns the step that gives a node its data directory back, if the directory was only moved
+     * or made inaccessible. Otherwise returns nothing.
      */
     private static Optional<Step> cure(NodeView node) {
         Status status = node.status();
@@ -79,9 +82,14 @@ record RescueAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the advice for one node that has its data only in memory, choosing the mildest remedy
-     * that works: get the directory back, drop the history of changes to keys if only a lost part
-     * of that blocks the repair, replace the node, or restore the whole cluster from a backup.
+     * Returns the steps for one node that has its data only in memory. They describe the mildest of
+     * four remedies that applies.
+     *
+     * <p>First, if the data directory was only moved or made inaccessible, undo that. Second, if
+     * the node cannot rewrite its files only because it has lost some old versions of keys, discard
+     * those versions on all nodes ({@code kv compact}). Third, if the other voters have a quorum,
+     * replace the node. Fourth, save a backup and, if the quorum is lost for good, restore the
+     * whole cluster from it.
      */
     List<Step> of(NodeView node) {
         Optional<Step> cure = cure(node);

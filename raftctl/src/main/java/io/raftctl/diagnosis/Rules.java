@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The health rules that raftctl adds to those of the client library. A rule looks at one poll of
- * the cluster and returns the problems that it finds, each with its wording and advice. Whatever a
- * rule returns is shown by {@code status}, {@code health}, {@code doctor} and the dashboard. For
- * example:
+ * The health checks that raftctl adds to those of the client library. A rule is a function that
+ * takes a {@link ClusterView}, which holds the status that each node gave when raftctl last asked.
+ * It returns the problems that it finds, each as a {@link Finding} with a message and advice. The
+ * commands {@code status}, {@code health} and {@code doctor} and the dashboard all show them.
+ *
+ * <p>There are no rules at present. To add one, write a method like this and list it in
+ * {@code ALL}:
  *
  * <pre>{@code
  * private static List<Finding> swapping(ClusterView view) {
@@ -23,8 +26,8 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Rules run for each frame of the dashboard, so they must be cheap. With {@code health --local}
- * they see a single node, and no list of members.
+ * <p>Rules run each time the dashboard redraws, so they must be cheap. They must also work for
+ * {@code raftctl health --local}, whose view has a single node and no list of members.
  */
 final class Rules {
     private static final List<Function<ClusterView, List<Finding>>> ALL = List.of();

@@ -18,23 +18,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network partition, as the members that answer raftctl report it. The members fall into sides,
- * and no connection between two sides works in either direction.
+ * A network partition, as reported by the members that answer raftctl. The members fall into
+ * groups, called sides, and no connection between two sides works in either direction.
  *
- * @param view the statuses that the nodes gave in one poll
- * @param links the broken connections that the network may be to blame for
- * @param sides the side of the leader first, and then the others by falling size
+ * @param view the status that each node gave when raftctl last asked
+ * @param links the broken connections between members that a network failure could explain
+ * @param sides the members of each side. The leader's side comes first, and then the others, from
+ *     largest to smallest.
  */
 public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView>> sides) {
     /**
-     * The advice that ends faults which were injected for a test. It is marked as a remark, and not
-     * as a step that the operator must carry out, because its command works only in a playground,
-     * the local cluster that raftctl can start.
+     * The line of advice that says how to end network faults that were injected for a test. It is a
+     * remark, and not a step that the operator must carry out, because its command works only in a
+     * playground. A playground is a local test cluster that raftctl starts.
      */
     public static final Step HEAL =
             Step.note("a restart ends them, or in a playground:").command("playground", "heal");
 
-    /** Returns the partition, or null if working connections still join all members that answer. */
+    /**
+     * Returns the partition that the statuses show. Returns null if all members that answer raftctl
+     * are still connected, directly or through other members.
+     */
     public static @Nullable Split of(ClusterView view) {
         return of(view, view.brokenLinks());
     }
@@ -66,9 +70,9 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     /**
-     * Returns whether the network may have broken the link. It has not if the caller uses an
-     * outdated address, or if the peer has rejected the connection, for example because of a
-     * certificate.
+     * Returns whether a network failure could explain the broken connection. It cannot if the
+     * connecting node uses an outdated address, or if the peer has rejected the connection, for
+     * example because of a certificate.
      */
     static boolean isOfNetwork(BrokenLink link) {
         return !link.misdirected() && link.kind() != LinkFailure.REJECTED;
@@ -81,9 +85,9 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     /**
-     * Returns whether a node's configuration is recent enough to have the member. If not, the node
-     * never tries to connect to it, so the lack of a reported failure does not mean that the link
-     * works.
+     * Returns whether the Raft configuration that {@code node} uses is recent enough to include
+     * {@code member}. If it is not, {@code node} never tries to connect to {@code member}. It then
+     * reports no failure, although the connection might not work.
      */
     static boolean knows(NodeView node, NodeView member) {
         Status own = status(node);
@@ -94,8 +98,8 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     /**
-     * Returns the index of the node's side in {@link #sides}, or the number of sides if it is on
-     * none.
+     * Returns the index in {@link #sides} of the side that has the node. Returns
+     * {@code sides.size()} if no side has it.
      */
     public int sideOf(NodeView node) {
         return (int) sides.stream().takeWhile(side -> !side.contains(node)).count();
@@ -106,8 +110,9 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
     }
 
     /**
-     * Returns whether a side has a quorum. A voter that raftctl cannot reach counts for the side of
-     * its "witness", the member that reports a connection to it.
+     * Returns whether the voters of a side are a quorum. A voter that raftctl cannot reach is in no
+     * side's list. But if a member reports a working connection to that voter (the voter's
+     * "witness"), the voter counts for that member's side.
      */
     public boolean hasQuorum(List<NodeView> side) {
         return view.voters()
@@ -161,7 +166,10 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                 .orElse(0);
     }
 
-    /** Says what happens to one side, such as "have a quorum; n5 leads term 2." */
+    /**
+     * Returns the text that says whether a side can commit, such as "have a quorum; n5 leads term
+     * 2." It is printed after the ids of the side's nodes.
+     */
     private String fate(List<NodeView> side) {
         if (hasQuorum(side)) {
             return (side.size() == 1 ? "has" : "have") + " a quorum"
@@ -186,9 +194,9 @@ public record Split(ClusterView view, List<BrokenLink> links, List<List<NodeView
                         .max()
                         .orElseThrow();
         NodeView leader = view.leaderNode();
-        // Uncommitted entries of an older term are overwritten when the partition ends. The new
-        // leader may have some of them too, which the statuses do not show, so the text says "up
-        // to".
+        // This side's uncommitted entries from an older term are overwritten when the partition
+        // ends, unless the new leader has them too. The statuses do not show how many the leader
+        // has, so the text says "up to".
         boolean loses = deposed.isEmpty()
                 && held > 0
                 && leader != null

@@ -1,7 +1,8 @@
 /**
  * Works out what is wrong with a cluster and what to do about it. The input is a <em>view</em>
- * ({@code ClusterView}): the statuses that the nodes gave in one poll. Nothing here does I/O.
- * {@code status}, {@code health}, {@code wait}, {@code doctor} and the dashboard print the results.
+ * ({@code ClusterView}): the status that each node gave when raftctl last asked. Nothing here does
+ * I/O. The commands {@code status}, {@code health}, {@code wait} and {@code doctor} and the
+ * dashboard print the results.
  *
  * <h2>Terms</h2>
  *
@@ -11,8 +12,8 @@
  *   <li>A <em>rule</em> is a function that looks for a further problem in the view. All of them are
  *       in {@link io.raftctl.diagnosis.Rules}.
  *   <li>A <em>finding</em> is one problem, with its advice. It comes from a reason, from a rule, or
- *       from a check of {@code doctor}, which also has several polls and the nodes' recorded
- *       events. {@link io.raftctl.diagnosis.FindingCode} is the table of all kinds.
+ *       from a check of {@code doctor}, which also examines several successive views and the events
+ *       that the nodes have recorded. {@link io.raftctl.diagnosis.FindingCode} lists all kinds.
  *   <li>A <em>step</em> is one line of advice. It may end in a raftctl command. It may also name a
  *       <em>deed</em>: something to do outside raftctl, such as starting a node, as a value that a
  *       program can act on.
@@ -24,10 +25,10 @@
  *
  * <p>Of three voters, n2 and n3 refuse connections. The view has three reasons: UNREACHABLE for
  * each of the two, and NO_QUORUM. Each becomes a finding. The two UNREACHABLE findings carry the
- * same error, so they form one cause. The table says that a failed voter explains NO_QUORUM, so
- * that finding joins them, and brings the step with the deed START. The cause is then printed as
- * "n2 and n3 are unreachable: connection refused", followed by "next: start raftd on n2 or n3 (one
- * is enough), then: raftctl wait leader".
+ * same error, so they form one cause. {@code FindingCode} says that a failed voter explains
+ * NO_QUORUM, so that finding joins the same cause, and contributes its advice to start a node. The
+ * cause is then printed as "n2 and n3 are unreachable: connection refused", followed by "next:
+ * start raftd on n2 or n3 (one is enough), then: raftctl wait leader".
  *
  * <h2>Adding a health condition</h2>
  *
@@ -44,8 +45,8 @@
  *   <li>Test it, as {@code FindingCodeTest} demands, and describe it in the manual.
  * </ol>
  *
- * <p>The verbs and the dashboard need no change. A problem that only {@code doctor} should mention
- * belongs in one of its checks instead.
+ * <p>The commands and the dashboard need no change. A problem that only {@code doctor} should
+ * mention belongs in one of its checks instead.
  */
 @NullMarked
 package io.raftctl.diagnosis;

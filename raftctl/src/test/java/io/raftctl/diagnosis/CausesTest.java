@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks how broken links among five voters are told. n5 leads those that it reaches. */
+/**
+ * Tests how broken connections among five voters, n1 to n5, are reported. n5 is the leader of the
+ * nodes that it can reach.
+ */
 class CausesTest {
     private final List<Status.Builder> nodes =
             IntStream.rangeClosed(1, 5).mapToObj(CausesTest::node).toList();
@@ -51,7 +54,10 @@ class CausesTest {
                         IntStream.rangeClosed(1, 5).mapToObj(CausesTest::member).toList());
     }
 
-    /** Breaks the links from each digit's node to each other digit's. */
+    /**
+     * Breaks the connection from each source node to each target node. Both strings have one digit
+     * per node, so "12" means n1 and n2.
+     */
     private void cut(String sources, String targets, String error) {
         for (int from : sources.chars().toArray()) {
             for (int to : targets.chars().toArray()) {

@@ -12,7 +12,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FindingCodeTest {
-    /** The findings that stand for reasons of {@code health} are produced beside their alerts. */
+    /**
+     * Checks that the tests of the packages {@code diagnosis} and {@code doctor} mention every kind
+     * of finding that raftctl detects itself. The kinds that the client library detects are exempt,
+     * because they are tested together with the monitoring alerts.
+     */
     @Test
     void everyOtherFindingIsNamedByAUnitTest() throws IOException {
         Path root = Sources.ROOT.resolve("raftctl/src/test/java/io/raftctl");
