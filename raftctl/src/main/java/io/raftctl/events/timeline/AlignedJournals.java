@@ -14,18 +14,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events, such as votes and restarts, that the nodes recorded in their <i>journals</i> (their
- * local lists of events) from one election to the next, with all times converted to the clock of
- * the next election's winner.
+ * The events that the nodes recorded from one election to the next, with their times converted to
+ * one clock: that of the second election's winner. The events, such as votes and restarts, come
+ * from the <i>journals</i>. A journal is the list of events that a node keeps locally, with times
+ * from its own clock.
  *
- * <p>A node that voted for the winner did so just before the election, so the time of its vote
- * shows how far its clock is from the winner's. Any other node's times are taken as they are, and
- * its journal is left out if there is a sign that its clock is wrong. Of each journal, only one
- * <i>span</i> is used: the part that leads up to the election, and in which the node's clock did
- * not jump and no event was dropped.
+ * <p>A node that voted for the winner did so just before the victory. So the time that it recorded
+ * for its vote shows how far its clock is from the winner's. The times of the other nodes cannot be
+ * converted and are used as they are. The journal of such a node is left out if there is a sign
+ * that its clock is wrong.
+ *
+ * <p>Only one <i>span</i> of each journal is used: a continuous part around the second election, in
+ * which the node's clock did not jump and no event was dropped.
  */
 final class AlignedJournals {
-    /** Clocks that differ by no more than this count as equal. */
+    /** Two clocks count as agreeing if they differ by no more than this. */
     static final long SKEW_MS = 1000;
 
     private final NavigableMap<Long, TermEvents> terms;
@@ -34,11 +37,13 @@ final class AlignedJournals {
     private final List<NodeEvent> events = new ArrayList<>();
 
     /**
-     * Selects and converts the events between two elections.
+     * Selects the events between two elections, and converts their times.
      *
-     * @param terms the events of each term, from the former leader's term to the next leader's
-     * @param next the next election, or null if no later leader is known. No times are converted
-     *     then.
+     * @param coverage supplies the span of each journal
+     * @param terms the events of each term, from the term of the first election to that of the
+     *     second
+     * @param next the second election, or null if no later leader is known. If it is null, no times
+     *     are converted.
      */
     AlignedJournals(
             JournalCoverage coverage,
@@ -52,8 +57,9 @@ final class AlignedJournals {
             align(next);
         }
         for (TermEvents term : terms.values()) {
-            // Leave out the events in which a node learns from the log how an election went. A node
-            // may record one long after the election, so its time says nothing about this term.
+            // Leave out the ELECTION_LEARNED events, in which a node reads the result of an
+            // election from the Raft log. A node may do that long after the election, so the
+            // event's time says nothing about what happened in this term.
             for (NodeEvent e :
                     term.all(each -> has(each) && !each.is(EventType.ELECTION_LEARNED))) {
                 events.add(e.at(timeMs(e)));
@@ -82,13 +88,16 @@ final class AlignedJournals {
 
     /**
      * Returns whether the clock of a node that did not vote for the winner may be wrong, so that
-     * its journal must be left out.
+     * the node's journal must be left out.
      *
-     * <p>If the node learned of the new leader within {@link #SKEW_MS} of the election, its clock
-     * is right. If it seems to have learned of it earlier than that, its clock is behind. In all
-     * other cases, its clock is doubted if the clock has jumped, if the node seems to have begun
-     * following the leader of an earlier term after the election, or if the clock of one of the
-     * winner's voters is known to be off ({@code skewed}).
+     * <p>The main test is when the node, by its own clock, learned of the new leader. If that was
+     * within {@link #SKEW_MS} of the election, the clock is right. If it was earlier still, the
+     * clock must be behind. If it was later or never, the node may just have been cut off. Its
+     * clock is then doubted only on another sign: the clock has jumped, or the node seems to have
+     * begun following an older leader after the election, or {@code skewed} is true.
+     *
+     * @param skewed whether a node that voted for the winner has a clock that disagrees with the
+     *     winner's
      */
     private static boolean isDoubtful(JournalSpan span, WonElection next, boolean skewed) {
         Map.Entry<Long, Long> earlier = span.followed().lowerEntry(next.term());
@@ -113,22 +122,26 @@ final class AlignedJournals {
     }
 
     /**
-     * Returns whether the event lies in the part of its node's journal that this object uses. Only
-     * then can the event's time be trusted.
+     * Returns whether the event lies in the span of its node's journal that is used here. The time
+     * of any other event cannot be compared with the times of other nodes.
      */
     boolean has(NodeEvent e) {
         JournalSpan span = spans.get(e.node());
         return span != null && span.has(e);
     }
 
-    /** Returns the trusted events with their corrected times, one journal after another. */
+    /**
+     * Returns the events of the spans in use, with their times converted to the winner's clock.
+     * They are sorted by node, and for each node in the order in which it recorded them.
+     */
     List<NodeEvent> events() {
         return events;
     }
 
     /**
-     * Returns all events of the terms after {@code term}, with their original times. This includes
-     * the events whose times cannot be trusted.
+     * Returns the events of the terms after {@code term}, up to the term of the second election,
+     * with their original times. Unlike {@link #events}, this includes the events outside the spans
+     * in use.
      */
     Stream<NodeEvent> after(long term) {
         return terms.tailMap(term, false).values().stream()

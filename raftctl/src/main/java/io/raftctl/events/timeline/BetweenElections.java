@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out from the nodes' event journals what happened between one election and the next: whether
- * there was an outage (a time without commits), how long it lasted, and which faults caused it. The
- * <i>former</i> leader won the first of the two elections, and the <i>next</i> leader won the
- * second.
+ * Works out what happened between one election and the next: whether there was an outage (a time in
+ * which nothing could commit), how long it lasted, and which faults caused it. The <i>former</i>
+ * leader won the first of the two elections, and the <i>next</i> leader won the second. The
+ * evidence is the nodes' <i>journals</i>: the lists of events, such as votes and restarts, that
+ * each node records with times from its own clock.
  */
 final class BetweenElections {
     final WonElection former;
@@ -31,14 +32,14 @@ final class BetweenElections {
     private final Obstacles obstacles;
 
     /**
-     * The faults that had to end before the next leader could win, such as one of the nodes that
-     * voted for it being down.
+     * The faults whose end made the next election possible. For example, a node was down, was
+     * started again, and then voted for the next leader.
      */
     private final List<OutageFactor> overcome;
 
     /**
-     * The outage that lasted from the loss of the former leader to the next election, or null if
-     * the journals show none.
+     * The time without a leader, from the loss of the former leader to the next election, however
+     * short. It is null if the journals show no such time.
      */
     private final @Nullable Outage vacancy;
 
@@ -64,8 +65,9 @@ final class BetweenElections {
     }
 
     /**
-     * Returns whether the journals show that the cluster was without a leader after the former one
-     * was lost. A quick transfer of the leadership does not count.
+     * Returns whether the journals show that the cluster was without a leader after the former
+     * leader was lost. A transfer of leadership does not count if it was too quick to be reported
+     * as an outage.
      */
     private boolean isVacated(JournalCoverage coverage) {
         if (next != null && next.skipsLeaderSince(former)) {
@@ -79,25 +81,26 @@ final class BetweenElections {
         }
         Set<String> missedBy = loss.missedBy();
         if (next != null) {
-            // If no votes are known, no journal saw the election, and it may have followed the loss
-            // at once. A few voters that lost contact with the leader are then no proof of an
-            // outage, because they may only have been cut off themselves.
+            // If no votes for the next leader are known, no journal has the details of its
+            // election, which may have come right after the loss. Then it proves no outage that a
+            // few voters lost contact with the former leader, because they may have been cut off
+            // themselves. So also require that the loss is certain.
             return next.votes().isEmpty()
                     ? loss.isCertain() && !missedBy.isEmpty()
                     : loss.isCertain() || !missedBy.isEmpty();
         }
-        // No later leader is known, so the former one may still lead. Unless its loss is certain,
-        // report an outage only if every voter with a journal has lost contact with it.
+        // No later leader is known, so the former one may still lead. Report an outage only if its
+        // loss is certain, or if every voter whose journal is available has lost contact with it.
         Stream<String> withJournal = loss.voters.stream().filter(coverage.nodes()::contains);
         return loss.isCertain() || !missedBy.isEmpty() && withJournal.allMatch(missedBy::contains);
     }
 
     /**
-     * Returns whether the cluster had been without a leader for a long time before the election, as
-     * after a restart of the whole cluster. That is so if some voters had heard from no leader for
-     * at least {@link Outage#SHORTEST_MS} before the election, and the remaining voters were no
-     * majority. The winner must be among the voters that had heard from no leader, unless its
-     * journal is missing.
+     * Returns whether the cluster had been without a leader for a long time before
+     * {@code election}, as it is after a restart of all nodes. Call a voter "leaderless" if it had
+     * heard from no leader for at least {@link Outage#SHORTEST_MS}. Two conditions must hold. The
+     * voters that were not leaderless must be fewer than a majority. And the winner must have been
+     * leaderless, unless its journal is missing.
      */
     private boolean endsALongSilence(WonElection election, JournalCoverage coverage) {
         Set<String> leaderless = new HashSet<>();
@@ -154,9 +157,10 @@ final class BetweenElections {
             return null;
         }
         long ms = Math.max(0, next.timeMs() - fromMs);
-        // Report the length only if no unknown leader can have committed in between. That is
-        // certain if the time is too short to count as an outage, if no term lies in between, or if
-        // the winner's journal covers the time and so would mention such a leader.
+        // Return the length only if the cluster really had no leader all that time. A leader that
+        // no journal mentions could have led in between. That is ruled out if the time is too short
+        // to count as an outage, or if the two terms are consecutive, or if the winner's journal
+        // reaches back to the loss and so would mention such a leader.
         boolean uninterrupted = ms < Outage.SHORTEST_MS
                 || next.term() == former.term() + 1
                 || journals.covers(next.leader(), loss.timeMs());
@@ -164,8 +168,9 @@ final class BetweenElections {
     }
 
     /**
-     * Returns all times without commits from the former election to the next, however short, oldest
-     * first. They include the times in which the former leader still led but could not commit.
+     * Returns all periods between the two elections in which nothing could commit, however short,
+     * oldest first. Besides the time without a leader, they include the "stalls", in which the
+     * former leader still led but could not commit.
      */
     List<Outage> outages() {
         Stalls stalls = new Stalls(
@@ -183,9 +188,10 @@ final class BetweenElections {
     }
 
     /**
-     * Returns whether the leader was lost because its process was paused, and reported that it
-     * could not commit only after it had woken up. That report is then a result of the pause, and
-     * not the start of an outage.
+     * Returns whether the former leader's last, unfinished stall (a time in which it led but could
+     * not commit) should be ignored. That is the case if the leader was lost because its process
+     * was paused, and the stall began only after that loss. The stall is then a result of the
+     * pause, and not the start of the outage.
      */
     private boolean stalledOnWaking(Stalls stalls) {
         if (stalls.open() == null || vacancy == null || loss.fate() != Kind.PAUSED) {
@@ -213,9 +219,10 @@ final class BetweenElections {
     }
 
     /**
-     * Returns whether there was an outage in which too few voters were available to elect a leader,
-     * until a voter or a link recovered. If no next leader is known, it returns whether too few are
-     * still available.
+     * Returns whether there was an outage during which too few voters were available to elect a
+     * leader, so that it ended only when a voter or a connection recovered. If no next leader is
+     * known, the outage may still last, and this returns whether the voters without a fault are
+     * fewer than a majority.
      */
     boolean lackedQuorum() {
         if (!isOutage()) {
@@ -229,14 +236,17 @@ final class BetweenElections {
     }
 
     /**
-     * Returns whether the cluster {@link #lackedQuorum}, and a broken link between voters had to
+     * Returns whether {@link #lackedQuorum} is true, and a broken connection between voters had to
      * recover before the next leader could win.
      */
     boolean lackedLink() {
         return lackedQuorum() && kinds(overcome).anyMatch(Kind.CUT_OFF::equals);
     }
 
-    /** Returns what allowed the next election, such as "n1 came back" or "n1 reached n2". */
+    /**
+     * Describes the recovery that made the next election possible, such as "n1 came back" or "n1
+     * reached n2".
+     */
     String comeback() {
         return lackedLink()
                 ? overcome.stream().map(OutageFactor::recovery).collect(Collectors.joining(", "))
@@ -244,9 +254,9 @@ final class BetweenElections {
     }
 
     /**
-     * Returns the faults to name as the reason for the lost quorum. These are the faults found
-     * during the outage. If none lasted long enough to count, they are the faults that ended just
-     * before the election.
+     * Returns the faults to name as the reason for the lost quorum. Normally these are all the
+     * faults that {@link Obstacles} has found. That class ignores very short faults, so it may find
+     * none. In that case, this returns the faults that ended just before the next election.
      */
     private List<OutageFactor> blamed() {
         return obstacles.all().isEmpty() ? overcome : obstacles.all();
@@ -258,9 +268,10 @@ final class BetweenElections {
     }
 
     /**
-     * Returns the last event of this type that the former leader recorded in its term, if that was
-     * before the voting for the next leader began. Otherwise it returns null, because the event
-     * cannot have caused the election.
+     * Returns the last event of this type that the former leader recorded in its term, provided
+     * that it could have caused the next election. Returns null if there is no such event, or if it
+     * is not known to have happened before the voting for the next leader began. If no next leader
+     * is known, the event's time does not matter.
      */
     @Nullable
     NodeEvent beforeVoting(EventType type) {
@@ -276,8 +287,8 @@ final class BetweenElections {
     }
 
     /**
-     * Returns an entry for the list of leader changes that says that the cluster lost its quorum
-     * and had no leader. Returns null if that did not happen.
+     * Returns a row for the history of leader changes, which says that the cluster lost its quorum
+     * and was left without a leader. Returns null if that did not happen between the two elections.
      */
     @Nullable
     LeaderChange quorumLoss() {
@@ -300,8 +311,8 @@ final class BetweenElections {
         if (!lackedQuorum()) {
             return null;
         }
-        // Say that the nodes "failed" only if that is true of all of them. It is not true of a node
-        // that was merely cut off or removed, so spell out each fault in that case.
+        // The short reason can be "n1 and n2 failed", but only if all of these nodes did fail. A
+        // node that was cut off or removed has not failed, so describe each fault in that case.
         boolean failed = kinds(obstacles.all())
                 .noneMatch(kind -> kind == Kind.CUT_OFF || kind == Kind.REMOVED);
         String why = failed ? Phrases.and(nodes(blamed())) + " failed" : faults();

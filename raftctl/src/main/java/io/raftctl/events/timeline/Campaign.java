@@ -13,28 +13,32 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election in progress, as one candidate experiences it. The dashboard and {@code raftctl
- * elections watch} both describe it with the sentences of this class. The facts come from the
- * candidate's <i>journal</i>, its local list of events such as votes.
+ * A candidate's effort to be elected, while it is in progress: what the candidate asks for, and how
+ * each voter has answered. The dashboard and {@code raftctl elections watch} both print the
+ * sentences of this class. The facts come from the candidate's <i>journal</i>, its local list of
+ * events such as votes.
  *
  * @param term the term that the candidate wants to lead
- * @param preVote whether the candidate still asks for pre-votes, which leave all terms unchanged
- * @param attempt the latest attempt that the candidate's journal has recorded, or 0 if none
- * @param answers one for each voter, the candidate's own first
+ * @param preVote whether the candidate is still asking for pre-votes, and not yet for real votes
+ * @param attempt the number of the latest round of requests that the journal has recorded, counted
+ *     from 1, or 0 if it has recorded none
+ * @param answers one answer for each voter, with the candidate's own first
  */
 public record Campaign(
         String candidate, long term, boolean preVote, long attempt, List<Ballot> answers) {
     /**
-     * A node records each of its attempts to be elected in its journal, up to this number of
-     * attempts. After that it records only the 8th, the 16th and so on, so its journal no longer
-     * shows the exact number.
+     * The last attempt up to which a candidate records every attempt to be elected in its journal.
+     * Afterwards it records only the 8th, the 16th and so on, so the journal no longer shows
+     * exactly how many attempts it has made.
      */
     static final int LAST_COUNTED_ATTEMPT = 4;
 
     /**
-     * A voter's answer.
+     * One voter's answer to the candidate. If the voter has not answered, {@code granted} is false
+     * and {@code refusal} is null.
      *
-     * @param refusal the reason code if the voter refused
+     * @param refusal why the voter refused, as a code such as {@code log_behind}, or null if it has
+     *     not refused
      */
     public record Ballot(
             String voter, boolean granted, @Nullable String refusal) {
@@ -48,12 +52,12 @@ public record Campaign(
     }
 
     /**
-     * Reads a campaign from the events that the candidate has recorded in its journal.
+     * Builds a campaign from the events that the candidate has recorded in its journal.
      *
-     * <p>To save space, a journal leaves out most repeated attempts and answers. But between two
-     * recorded attempts, it has at least one answer from every voter that kept answering. So only
-     * the answers since the second-last recorded attempt count, and a voter without one counts as
-     * not answering.
+     * <p>To save space, a journal leaves out most repeated attempts and answers. But between any
+     * two recorded attempts, it has at least one answer from every voter that kept answering. So
+     * this method uses each voter's latest answer since the second-to-last recorded attempt. A
+     * voter that has no answer in that period counts as not answering.
      */
     public static Campaign of(
             String candidate,
@@ -126,7 +130,10 @@ public record Campaign(
         return headline() + (attempt >= LAST_COUNTED_ATTEMPT ? " or later" : "");
     }
 
-    /** Returns "yes", "yes (itself)", "no answer", or "no" with the reason. */
+    /**
+     * Returns a voter's answer in words: "yes", "yes (itself)" for the candidate's own vote, "no
+     * answer", or "no" followed by the reason.
+     */
     public String words(Ballot answer) {
         if (answer.granted) {
             return answer.voter.equals(candidate) ? "yes (itself)" : "yes";
@@ -135,9 +142,11 @@ public record Campaign(
     }
 
     /**
-     * Says how many votes are missing, and what the operator can do.
+     * Returns sentences that say how many of the necessary votes the candidate has and, if it has
+     * too few, what the operator can do. An example is "It has 1 of the 2 votes that it needs.
+     * Start n2 or n3."
      *
-     * @param running whether a voter's process is known to run
+     * @param running tests whether the process of the voter with a given id is known to be running
      */
     public String missing(Predicate<String> running) {
         int needed = Voters.majority(answers.size());

@@ -13,7 +13,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the nodes' event journals why an election took place, and puts that into words. The
+ * Decides why an election took place, and puts that into words. The evidence is the nodes'
+ * <i>journals</i>, the lists of events, such as votes and restarts, that each node records. The
  * <i>former</i> leader is the one that led before the election.
  */
 final class ElectionCause {
@@ -23,17 +24,18 @@ final class ElectionCause {
     private final String former;
 
     /**
-     * From which leader the winner or one of its voters last heard before the election, and how
-     * long ago. If several nodes have recorded such a contact, one that names the leader is
-     * preferred. It is null if the journals record no contact.
+     * The last contact with a leader that the winner, or a node that voted for it, had before the
+     * election: which leader that was, and how long it had been silent since. If several nodes have
+     * recorded a contact, the first one that names a leader is used. It is null if the journals
+     * record none.
      */
     private final @Nullable Contact contact;
 
     /**
-     * The cause in words.
+     * The cause of the election in two wordings.
      *
-     * @param brief such as "n1 was stopped"
-     * @param clause for the election's sentence, such as "after n1 was stopped"
+     * @param brief a few words that can stand alone, such as "n1 was stopped"
+     * @param clause a clause to append to "n2 won term 5", such as "after n1 was stopped"
      */
     record Words(String brief, String clause) {
         static Words after(String brief, String detail) {
@@ -91,9 +93,10 @@ final class ElectionCause {
     }
 
     /**
-     * Returns whether the former leader stepped down for a chosen successor before this election.
-     * Call this only if this election was not a transfer of leadership. A result of true then means
-     * that the handover has failed.
+     * Returns whether, before this election, the former leader stepped down to hand over to a
+     * successor of its choice. Call this only if this election was an ordinary one, and not the
+     * result of a transfer of leadership. True then means that the handover failed, because the
+     * successor's own election did not succeed.
      */
     private boolean followsAFailedHandover() {
         NodeEvent resigned = recorded(EventType.STEPPED_DOWN);
@@ -103,9 +106,9 @@ final class ElectionCause {
     }
 
     /**
-     * Returns the cause of an election that followed the start of a node. If the cluster had no
-     * quorum until then, the cause is the lost quorum, because the start only ended the outage.
-     * Otherwise it is the restart.
+     * Returns the cause of an election that followed the start of a node's process. That is
+     * QUORUM_LOST if the cluster had too few voters until that start, because the start then only
+     * ended an outage. Otherwise it is RESTART.
      */
     private Cause afterStart() {
         return between != null && between.lackedQuorum() ? Cause.QUORUM_LOST : Cause.RESTART;

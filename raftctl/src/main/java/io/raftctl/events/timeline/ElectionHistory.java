@@ -11,11 +11,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's past leaders, elections and outages, as reconstructed from the nodes' event journals.
- * {@code raftctl elections} and the dashboard print it. Each list begins with its oldest item.
+ * A cluster's past leaders, elections and outages, as reconstructed from the events that its nodes
+ * have recorded in their journals. {@code raftctl elections} and the dashboard print it. Each list
+ * begins with its oldest item.
  *
+ * @param leaderships the period in which each leader led
  * @param changes the elections, and each time that a lost quorum left the cluster without a leader
- * @param outages the times of three seconds or more in which nothing could commit
+ * @param outages the periods in which nothing could commit, except those known to be shorter than
+ *     three seconds
+ * @param healedSplits the network partitions that have ended
  */
 public record ElectionHistory(
         List<Leadership> leaderships,

@@ -11,18 +11,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes elections while they happen, in a few lines each, from a stream of journal events. An
- * election that succeeds at once takes two lines. For one that fails, the narrator adds each
- * voter's answer, and repeats the answers only when they change.
+ * Describes elections while they happen, in a few lines each. The input is the stream of events,
+ * such as timeouts and votes, that the nodes record in their journals. A candidate that wins at its
+ * first attempt gets one sentence for its request and one for its victory. If it needs more
+ * attempts, the narrator also lists each voter's answer, and lists the answers again only when they
+ * change.
  */
 public final class ElectionNarrator {
-    /** How many events to keep for explaining the next election. */
+    /** The number of recent events that are kept in order to explain the next election. */
     private static final int KEPT = 2000;
 
     private final Deque<NodeEvent> recent = new ArrayDeque<>();
     /**
-     * For each candidate, the lines about the voters' answers that were last printed. They are
-     * printed again only if they change.
+     * For each candidate, the lines that were last output about the voters' answers to it. The
+     * answers are output again only if the lines would differ.
      */
     private final Map<String, List<String>> told = new HashMap<>();
 
@@ -37,7 +39,7 @@ public final class ElectionNarrator {
      * Takes the next events, which must be sorted by {@link EventOrder}, and returns the passages
      * to print for them.
      *
-     * @param running whether a node's process is known to run
+     * @param running tests whether the process of the node with a given id is known to be running
      */
     public List<Passage> next(List<NodeEvent> ordered, Predicate<String> running) {
         List<Passage> passages = new ArrayList<>();
@@ -87,8 +89,9 @@ public final class ElectionNarrator {
 
     /**
      * Returns the passage for a candidate's request for pre-votes, or null if it would say nothing
-     * new. The first attempt gets only a headline and no answers, because a voter counts as not
-     * answering only once the second attempt begins.
+     * new. The passage for a first attempt does not list the voters' answers, because they may
+     * still be on their way. Only when the second attempt begins is it clear which voters have not
+     * answered.
      */
     private @Nullable Passage attempt(NodeEvent request, Predicate<String> running) {
         Campaign campaign =
@@ -113,8 +116,9 @@ public final class ElectionNarrator {
             return null;
         }
         told.clear();
-        // Pass on only the events since the previous election. They are enough to explain this one,
-        // and analysing all events for each election would make a long replay slow.
+        // Analyse only the events from the previous leader's term on. They are enough to explain
+        // this election, and analysing all events again for each election would be slow when many
+        // past elections are printed.
         List<NodeEvent> context =
                 recent.stream().filter(each -> each.term() >= wonTerm).toList();
         wonTerm = e.term();

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionSentence {
     /**
-     * The maximum number of leaderless terms that are listed one by one. A longer run of such terms
-     * is summarized as a range.
+     * The sentence also mentions the terms just before the election that had no known leader. Up to
+     * this many are described one by one. More are given as a range, such as "terms 3 to 9".
      */
     private static final int MAX_LISTED_TERMS = 3;
 
@@ -37,9 +37,10 @@ final class ElectionSentence {
     }
 
     /**
-     * Returns the clause that names who voted for the winner. Only the event in which the winner
-     * reports its election lists all votes. If no journal has that event, the clause says "at
-     * least".
+     * Returns the clause that names the nodes that voted for the winner, such as " with the votes
+     * of n2 and n3". The complete list is only in the event in which the winner announces its
+     * victory. If no node has supplied that event, the list may be incomplete, and the clause says
+     * "at least".
      */
     private String votes(List<String> votes) {
         if (votes.isEmpty()) {
@@ -78,8 +79,12 @@ final class ElectionSentence {
     }
 
     /**
-     * Appends the terms that have no known leader, and the candidates of each such term. These
-     * terms start at {@code first} and end just before the new leader's term.
+     * Appends a remark on the terms from {@code first} up to just before the winner's term, none of
+     * which has a known leader. An example is "; nobody won term 3, in which n1 asked for votes".
+     *
+     * @param known the events that the nodes have recorded, by term
+     * @param coverage tells whether those events are complete enough to be sure that a term had no
+     *     leader
      */
     void between(long first, NavigableMap<Long, TermEvents> known, JournalCoverage coverage) {
         if (term.number - first > MAX_LISTED_TERMS) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One action of a node that contributed to a change of leader, such as a timeout or a vote. The
- * steps are derived from the nodes' event journals, and show the user how the change happened.
+ * One action of a node that contributed to a change of leader, such as a timeout or a vote. A list
+ * of steps shows the user how the change happened. The steps are derived from the events that the
+ * nodes have recorded.
  *
  * @param text what the node does, such as "votes for n4"
  */
@@ -37,8 +38,9 @@ public record ElectionStep(long timeMs, String node, String text) {
             if (step != null) {
                 String key = step.node + " " + e.type() + " " + e.candidate();
                 if (e.term() < change.term()) {
-                    // A node may have timed out or begun a transfer several times in the old term.
-                    // Only the last time led to this election, so it replaces the earlier ones.
+                    // This event is from the term before the election. A node may have timed out or
+                    // begun a transfer several times in that term. Only the last time led to the
+                    // election, so drop the step for any earlier time.
                     steps.remove(key);
                 }
                 steps.putIfAbsent(key, step);

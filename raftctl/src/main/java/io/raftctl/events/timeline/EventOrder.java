@@ -28,7 +28,10 @@ public final class EventOrder {
             .thenComparing(s -> s.event.node())
             .thenComparingLong(s -> s.event.seq());
 
-    /** An event in the causality graph, with edges to its effects. */
+    /**
+     * A vertex in the graph of causes and effects: one event, with edges to the events that must
+     * come after it.
+     */
     private static final class Vertex {
         final NodeEvent event;
         final List<Vertex> effects = new ArrayList<>();
@@ -54,11 +57,12 @@ public final class EventOrder {
     }
 
     /**
-     * Sorts the events of one term topologically.
+     * Appends the events of one term to {@code into}, with each cause before its effects, and
+     * otherwise oldest first. This is a topological sort.
      *
-     * <p>If an event's real cause is missing from the journals, the event may be linked to a
-     * similar but later event. That wrong edge can create a cycle. Whenever a cycle blocks the
-     * sort, the oldest remaining event is emitted next.
+     * <p>The graph can have a cycle. If an event's real cause is missing from the journals, a
+     * similar but later event may be mistaken for its cause. Whenever a cycle blocks the sort, the
+     * oldest remaining event is appended next.
      */
     private static void order(List<Vertex> vertices, List<NodeEvent> into) {
         vertices.sort(BY_TIME);
@@ -124,8 +128,10 @@ public final class EventOrder {
     }
 
     /**
-     * Returns the key that identifies this event as a cause of events on other nodes. The key is
-     * empty if this kind of event has no effects on other nodes.
+     * Returns the key under which events on other nodes can find this event as their cause (see
+     * {@link #causeKey}). For example, the key of a request for votes consists of the event's type
+     * and the candidate. The key is empty if the event is not treated as a cause of events on other
+     * nodes.
      */
     private static List<@Nullable Object> ownKey(NodeEvent e) {
         return switch (e.kind()) {
@@ -141,8 +147,9 @@ public final class EventOrder {
     }
 
     /**
-     * Returns the {@link #ownKey} of this event's cause, which is an event on another node. The key
-     * is empty if this kind of event has no such cause.
+     * Returns the {@link #ownKey} of the event on another node that has caused this event. For
+     * example, the cause of a voter's vote is the candidate's request. The key is empty if this
+     * kind of event has no such cause.
      */
     private static List<@Nullable Object> causeKey(NodeEvent e) {
         return switch (e.kind()) {

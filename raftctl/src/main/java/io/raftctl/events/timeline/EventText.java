@@ -14,13 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a journal event in words. A field that the event lacks is shown as {@code -}. */
+/**
+ * Describes in words an event that a node has recorded, such as a vote, a restart or a snapshot. If
+ * the event lacks a field that the text needs, the text shows {@code -} in its place.
+ */
 public final class EventText {
     private EventText() {}
 
     /**
-     * Returns the event's details, such as "to n4". The text omits the event's type, which a table
-     * shows in another column.
+     * Returns the event's details without its type, for a table that shows the type in another
+     * column. For example, the details of a {@code transfer_started} event are "to n4".
      */
     public static String of(NodeEvent e) {
         return switch (e.kind()) {
@@ -151,7 +154,8 @@ public final class EventText {
      * Returns what a {@code config_changed} event changed, such as "changed the voters to n2 and
      * n3; n1 has left".
      *
-     * @param before the previous event of that type, or null if unknown
+     * @param before the previous {@code config_changed} event, with which {@code e} is compared, or
+     *     null if it is unknown
      */
     public static String configurationChange(@Nullable NodeEvent before, NodeEvent e) {
         List<String> voters = sorted(e, "voters");
@@ -183,7 +187,10 @@ public final class EventText {
         return left.isEmpty() ? configurationChange(null, e) : "removed " + Phrases.and(left);
     }
 
-    /** Explains the reason code of a refused vote. In the returned text, "it" means the voter. */
+    /**
+     * Returns in words why a voter refused its vote, given a code such as {@code log_behind}. In
+     * the returned text, "it" means the voter.
+     */
     public static String refusal(String reason) {
         return switch (reason) {
             case "log_behind" -> "its log was newer";
@@ -198,8 +205,9 @@ public final class EventText {
     }
 
     /**
-     * Returns why a leader started to transfer its leadership without being asked, such as " (disk
-     * full)". Returns an empty string if the event gives no such reason.
+     * Returns why a leader began a transfer of leadership on its own initiative, such as " (disk
+     * full)", given the {@code transfer_started} event. Returns an empty string if the event gives
+     * no such reason.
      */
     static String transferMotive(NodeEvent e) {
         return (e.flag("diskStalled") ? " (disk stalled)" : "")
@@ -222,7 +230,8 @@ public final class EventText {
                 + (Objects.equals(e.number("count"), 1L)
                         ? ""
                         : " (" + field(e, "count") + " times)")
-                // Up to 1.3.0, the reason also had the advice for the caller.
+                // Nodes up to release 1.3.0 append advice for the refused client to the field
+                // "reason". Print only the reason itself.
                 + WireText.advice(optional(": ", e, "reason")).summary();
     }
 

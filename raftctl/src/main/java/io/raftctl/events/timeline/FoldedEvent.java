@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * An event together with its repetitions on the same node in the same term, such as all the slow
- * writes with one cause. The group is shown as one line, so that repetitions cannot push other
- * events off the screen.
+ * A group of events that repeat one another, such as all the slow writes with the same cause on one
+ * node in one term. The group is shown as one line ("folded"), so that repetitions cannot push
+ * other events off the screen. An event without repetitions is a group of one.
  *
- * @param events oldest first, and never empty
+ * @param events the events of the group, oldest first. There is at least one.
  */
 public record FoldedEvent(List<NodeEvent> events) {
     /**
-     * The types of event that are folded. Two events of such a type count as repetitions if they
-     * agree in the listed fields, and in their node and term.
+     * The types of event whose repetitions are grouped, each with the names of the fields to
+     * compare. Two events of such a type are repetitions if they have the same node, the same term,
+     * and the same values in those fields.
      */
     private static final Map<EventType, List<String>> REPEATING = Map.of(
             EventType.SLOW_WRITE,
@@ -85,8 +86,8 @@ public record FoldedEvent(List<NodeEvent> events) {
     }
 
     /**
-     * Describes the last event without naming its type, as {@link EventText#of} does, and adds how
-     * often it was repeated.
+     * Describes the group's last event without naming its type, as {@link EventText#of} does, and
+     * adds how often the event has occurred.
      */
     public String detail() {
         return text(EventText.of(last()));
@@ -104,8 +105,9 @@ public record FoldedEvent(List<NodeEvent> events) {
         if (last().is(EventType.SLOW_WRITE)) {
             return slowWrites();
         }
-        // Do not add a count if the event already has one. A node records only some of its timeouts
-        // and pre-votes, and notes in each event how many there have been.
+        // Do not add a count if the event's own text already has one. A node records only some of
+        // its repeated timeouts and pre-votes, and stores in each such event how many there have
+        // been so far.
         boolean counted = last().times() > 1;
         return events.size() == 1 || counted
                 ? single

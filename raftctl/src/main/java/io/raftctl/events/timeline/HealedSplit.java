@@ -11,31 +11,33 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a network split, as the nodes' event journals show it. There are two cases. If the
- * leader was cut off and the others elected a new one, the <i>deposed</i> leader rejoins as a
- * follower, and may have to drop uncommitted entries. If the leader kept its quorum, the followers
- * that were cut off simply hear from it again.
+ * The end of a network partition (a "split"), as shown by the events that the nodes have recorded.
+ * There are two cases. In the first, the leader was cut off and the others elected a new one. The
+ * <i>deposed</i> leader then rejoins as a follower, and may have to drop uncommitted entries. In
+ * the second, the leader kept its quorum, and the followers that were cut off simply hear from it
+ * again.
  *
- * @param rejoined the event in which the deposed leader, or else the first returning follower,
- *     learned who leads now
- * @param repairs the events in which the deposed leader, and the nodes on its side of the split,
- *     replaced the end of their logs
- * @param caughtUp whether the deposed leader is known to have received an entry of a later term, so
- *     that {@code repairs} is complete
- * @param followers if the leader kept its quorum, the events in which the returning followers heard
- *     from it again. Otherwise it is empty.
+ * @param rejoined the event in which a node that was cut off learned who leads now. That node is
+ *     the deposed leader in the first case, and the first follower to return in the second.
+ * @param repairs in the first case, the events in which the deposed leader and the nodes on its
+ *     side truncated their logs, or in which a snapshot replaced the deposed leader's log
+ * @param caughtUp whether {@code repairs} is final. In the first case, that is known once the
+ *     deposed leader has received an entry of a later term.
+ * @param followers in the second case, the events in which the followers heard from the leader
+ *     again. In the first case it is empty.
  */
 public record HealedSplit(
         NodeEvent rejoined, List<NodeEvent> repairs, boolean caughtUp, List<NodeEvent> followers) {
     /**
-     * A node that finds the leader within this time, after an election or after losing contact,
-     * does not count as having been cut off.
+     * A node counts as having been cut off only if it took longer than this to hear from the
+     * leader. The time is measured from the new leader's election, or from when the node lost
+     * contact.
      */
     private static final long REACH_MS = 1000;
 
     /**
-     * Followers that hear from the leader again within this time of the first one count as having
-     * been on the same side of one split.
+     * The time within which returning followers are attributed to the same split. It is measured
+     * from the moment at which the first of them hears from the leader again.
      */
     private static final long TOGETHER_MS = 3000;
 
@@ -44,9 +46,10 @@ public record HealedSplit(
     }
 
     /**
-     * Returns the splits that ended within one term, because followers that had lost contact with
-     * the leader heard from that same leader again. A loss of contact that a restart or a pause
-     * explains is no split.
+     * Returns the splits that began and ended within one term, without a change of leader. In each,
+     * followers lost contact with the leader and later heard from it again. It does not count as a
+     * split if the follower or the leader was restarted, or its process was paused, in the
+     * meantime.
      */
     static List<HealedSplit> within(TermEvents term) {
         Map<String, NodeEvent> lost = new HashMap<>();
@@ -75,9 +78,10 @@ public record HealedSplit(
     }
 
     /**
-     * Returns the end of the split that cost the former leader in {@code between} its leadership,
-     * and led to the election {@code next}. Returns null unless the former leader was cut off while
-     * it kept running, and has since learned who leads now.
+     * Returns the end of a split that deposed a leader. {@code between} describes the time from
+     * that leader's election to the following election, {@code next}. Returns null unless the
+     * deposed leader was cut off while its process kept running, and has since learned who leads
+     * now.
      */
     static @Nullable HealedSplit of(
             BetweenElections between,
@@ -129,8 +133,8 @@ public record HealedSplit(
     }
 
     /**
-     * Returns whether an event is one of those that this record sums up. A list that shows this
-     * record need not show that event separately.
+     * Returns whether the event is part of the end of this split, and so is already summed up by
+     * {@link #detail}. A list of events that shows this split need not show that event too.
      */
     public boolean includes(NodeEvent e) {
         return e.term() == rejoined.term()

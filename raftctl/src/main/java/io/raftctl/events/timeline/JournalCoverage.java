@@ -14,9 +14,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Answers which terms each node's event journal has events for, and who the voters were in each
- * term. A journal may be missing or begin late, so the absence of an event proves something only
- * where the journals are complete.
+ * Answers questions about how much the nodes' journals cover: for which terms each journal has
+ * events, and who the voters were in each term. A <i>journal</i> is the list of events, such as
+ * votes and restarts, that a node records. A journal may be missing or may begin late. So the
+ * absence of an event proves something only for terms that the journals cover.
  */
 final class JournalCoverage {
     private final NavigableMap<Long, TermEvents> terms;
@@ -31,10 +32,10 @@ final class JournalCoverage {
     private final Map<String, NavigableMap<Long, NodeEvent>> ownConfigurations = new HashMap<>();
 
     /**
-     * One map for each node, with the spans of its journal. A span is a part without a jump of the
-     * clock or dropped events. A span's key in the map is the last term for which the span names a
-     * leader. The newest span is also stored under Long.MAX_VALUE, so that a lookup of any term
-     * finds a span.
+     * The spans of each node's journal, in one map per node. A span is a part of a journal in which
+     * the node's clock did not jump and no event was dropped. The key of a span is the last term
+     * whose leader the node came to know during the span. The newest span is also stored under
+     * Long.MAX_VALUE, so that {@code ceilingEntry} finds a span for every term.
      */
     private final List<NavigableMap<Long, JournalSpan>> spans = new ArrayList<>();
 
@@ -67,8 +68,9 @@ final class JournalCoverage {
             firstStarts.merge(e.node(), e.seq(), Math::min);
         } else if (e.is(EventType.CONFIG_CHANGED)) {
             ownConfigurations.computeIfAbsent(e.node(), node -> new TreeMap<>()).put(e.seq(), e);
-            // Keep the configuration with the highest log index for each term. The last one
-            // recorded may be older, because a node that catches up records old configurations too.
+            // For each term, keep the configuration with the highest log index. That need not be
+            // the one that was recorded last, because a node that is catching up also records old
+            // configurations.
             configurations.merge(
                     e.term(), e, (one, other) -> index(one) > index(other) ? one : other);
         }
@@ -79,8 +81,9 @@ final class JournalCoverage {
     }
 
     /**
-     * Returns whether the node that recorded {@code e} had a configuration without {@code voter} at
-     * that time. Returns false if its journal shows no configuration before the event.
+     * Returns whether {@code voter} was not a voter in the configuration that the node of event
+     * {@code e} used when it recorded that event. Returns false if that node's journal shows no
+     * configuration before the event.
      */
     boolean lackedVoter(NodeEvent e, String voter) {
         NavigableMap<Long, NodeEvent> own = ownConfigurations.get(e.node());
@@ -96,9 +99,10 @@ final class JournalCoverage {
     }
 
     /**
-     * Returns one span (a part without a jump of the clock or dropped events) of each node's
-     * journal: the first span in which the node knew the leader of {@code term} or of a later term.
-     * If there is no such span, it returns the newest.
+     * Returns, for each node, the span of its journal that has the election of {@code term}. A span
+     * is a part of a journal in which the node's clock did not jump and no event was dropped. The
+     * chosen span is the first in which the node learned of a leader of {@code term} or of a later
+     * term. If there is no such span, it is the node's newest.
      */
     List<JournalSpan> spans(long term) {
         return spans.stream()
@@ -132,8 +136,9 @@ final class JournalCoverage {
     }
 
     /**
-     * Returns the voters in the term of an election. If no journal records a configuration by then,
-     * it guesses: all nodes that have a journal, the winner, and those who voted for it.
+     * Returns the voters in the term of an election. If no journal records a configuration in that
+     * term or earlier, the result is a guess: the winner, the nodes that voted for it, and all
+     * nodes that have a journal.
      */
     Set<String> voters(WonElection election) {
         Set<String> voters = voters(election.term());
@@ -146,7 +151,9 @@ final class JournalCoverage {
     }
 
     /**
-     * Returns the voters of the latest configuration known at the end of the term, in a new set.
+     * Returns a new set with the voters of the latest configuration that was recorded in term
+     * {@code number} or earlier. For a joint configuration, it has both the old and the new voters.
+     * It is empty if no configuration is known.
      */
     private Set<String> voters(long number) {
         Map.Entry<Long, NodeEvent> changed = configurations.floorEntry(number);

@@ -9,16 +9,20 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A part of one node's event journal in which the node's clock did not jump and no event was
- * dropped. Within a span, times can be compared with each other, and nothing that the node recorded
- * is missing.
+ * A continuous part of one node's journal in which the node's clock did not jump and no event was
+ * dropped. The <i>journal</i> is the list of events, such as votes and restarts, that the node
+ * records with times from its own clock. Within a span, times can be compared with each other, and
+ * no event is missing.
  */
 final class JournalSpan {
     /**
-     * How long a node may take to notice a jump of its clock. The node may record other events
-     * before it records {@code clock_jumped}. So the preceding events whose times are within this
-     * distance of that event's time are taken to be on the new clock already, and belong to the new
-     * span. A timestamp that goes back by more than this also counts as a jump.
+     * How long a node may take to notice that its clock has jumped. In the meantime it may record
+     * other events, which precede the {@code clock_jumped} event but already have times from the
+     * new clock. So the events just before {@code clock_jumped} go into the new span if their times
+     * differ from its time by no more than this.
+     *
+     * <p>The same value also detects unrecorded jumps: the clock counts as having jumped if an
+     * event's time is earlier than the previous event's by more than this.
      */
     private static final long JUMP_NOTICE_MS = 1000;
 
@@ -33,9 +37,9 @@ final class JournalSpan {
     private long memberSinceMs = Long.MAX_VALUE;
 
     /**
-     * For the time of each configuration change, whether the new configuration has both a voter and
-     * a learner with this node's id. That happens while a node with a new disk is replacing its
-     * former self.
+     * Whether a voter and a learner both had this node's id, keyed by the time of each
+     * configuration change. Two members share an id after a voter has lost its disk: the restarted
+     * node joins as a learner, and later replaces the voter.
      */
     private final NavigableMap<Long, Boolean> sharesId = new TreeMap<>();
 
@@ -47,7 +51,9 @@ final class JournalSpan {
         events.forEach(this::read);
     }
 
-    /** Cuts one node's journal, in the order of its sequence numbers, into spans. */
+    /**
+     * Splits one node's journal into spans. The events must be sorted by their sequence numbers.
+     */
     static List<JournalSpan> of(List<NodeEvent> journal) {
         List<JournalSpan> spans = new ArrayList<>();
         int from = 0;
@@ -92,11 +98,13 @@ final class JournalSpan {
     }
 
     /**
-     * Returns whether the span shows what this member was doing at a time: it must have events from
-     * before and after that time, and the node must have joined the cluster by then.
+     * Returns whether the span shows what this member was doing at {@code timeMs}. For that, the
+     * span must have events from before and after that time, and the node must have joined the
+     * cluster by then.
      *
-     * <p>It returns false while a voter and a learner share the node's id. The journal is then that
-     * of the learner, and says nothing about the voter that it will replace.
+     * <p>The result is also false while a voter that has lost its disk and the learner that will
+     * replace it share the node's id. The journal is then the learner's, and says nothing about the
+     * voter.
      */
     boolean covers(long timeMs) {
         Map.Entry<Long, Boolean> shared = sharesId.floorEntry(timeMs);

@@ -5,13 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election or the loss of a leader, reconstructed from the nodes' event journals.
+ * One row in the history of a cluster's leaders: either an election, or the loss of a leader for
+ * lack of a quorum. It is reconstructed from the events that the nodes have recorded in their
+ * journals.
  *
- * @param timeMs the time of the election in ms since the epoch, from the winner's clock if
- *     available
- * @param leader the new leader, or empty if the leader of {@code term} lost its quorum
- * @param votes the nodes known to have voted for the leader
- * @param refusals the nodes known to have refused their vote
+ * @param timeMs the time of the election or the loss, in ms since the epoch. For an election it is
+ *     taken from the winner's clock if possible.
+ * @param leader the new leader, or an empty string if this row is the loss of the leader of
+ *     {@code term}
+ * @param votes the nodes known to have voted for the new leader
+ * @param refusals the nodes known to have refused to vote for it
  * @param electionMs the duration of the election, or null if unknown
  * @param sentence the full explanation, with votes and refusals
  * @param former the previous leader, or null if unknown
@@ -46,39 +49,41 @@ public record LeaderChange(
         return leaderlessMs == null ? "-" : Phrases.duration(leaderlessMs);
     }
 
-    /** A refused vote, with the reason code from the journal event. */
+    /** A voter that refused its vote, and the code for its reason, such as {@code log_behind}. */
     public record Refusal(String voter, String reason) {}
 
-    /**
-     * The reason for an election. In the comments below, "the leader" is the previous leader, and
-     * "the winner" is the new leader.
-     */
+    /** The reason for an election. */
     public enum Cause {
         /** The cluster never had a leader before. */
         FIRST_ELECTION,
         /**
-         * The leader's process exited: its connections were reset, and attempts to reconnect were
-         * refused.
+         * The previous leader's process exited. The voters saw their connections to it reset, and
+         * their attempts to reconnect refused.
          */
         LEADER_GONE,
-        /** The leader was silent for an election timeout. */
+        /** The voters heard nothing from the previous leader for an election timeout. */
         LEADER_SILENT,
-        /** The leader lost contact with a quorum, or too few voters were left to replace it. */
+        /**
+         * The previous leader lost contact with a quorum, or it failed while too few voters were
+         * available to elect another.
+         */
         QUORUM_LOST,
-        /** The leader transferred its leadership. */
+        /** The previous leader transferred its leadership to the winner. */
         TRANSFER,
-        /** The leader was removed from the voters. */
+        /** The previous leader was removed from the voters. */
         LEADER_REMOVED,
-        /** The leader was stopped by an operator. */
+        /** The previous leader was shut down on request. */
         LEADER_STOPPED,
-        /** The leader restarted, or the winner restarted and found no leader. */
+        /**
+         * The previous leader was restarted, or a voter heard from no leader after its own start.
+         */
         RESTART,
         /**
-         * The leader saw a higher term on another node, or it stepped down for a successor that
-         * then did not win.
+         * The previous leader stepped down because it saw a higher term on another node, or because
+         * it was handing over to a successor whose election then failed.
          */
         NEWER_TERM,
-        /** The available journals do not show the reason. */
+        /** The events that the nodes have recorded do not show the reason. */
         UNKNOWN
     }
 }

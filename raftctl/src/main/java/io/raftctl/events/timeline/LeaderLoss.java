@@ -15,19 +15,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out from the nodes' event journals when and how a leader was lost. The time of the loss is
- * called its <i>date</i>. The list of elections, the outages and the dashboard all use this one
- * date.
+ * Works out when and how one leader was lost. The evidence is the nodes' <i>journals</i>: the lists
+ * of events, such as votes and restarts, that each node records. The time of the loss is called its
+ * <i>date</i>. The list of elections, the outages and the dashboard all take the date from here, so
+ * that they agree.
  *
- * <p>Each node measures on its monotonic clock how long it had no leader, and records that when it
- * finds the next one. The date is the time of the next election minus the shortest of these
- * <i>measurements</i>. Without a measurement, the date is when the leader recorded its own
- * <i>end</i> (that it stepped down or was stopping), or when a voter found that the leader's
- * process had exited. Otherwise it is unknown.
+ * <p>Each node measures on its monotonic clock how long it has no leader, and records that
+ * <i>measurement</i> when it finds the next one. Normally the date is the time of the next election
+ * minus the shortest measurement. Without a measurement, the date is when the leader recorded its
+ * own <i>end</i> (that it stepped down or was shutting down), or when a voter last heard from a
+ * leader whose process it then found dead. Otherwise the date is unknown.
  *
  * <p>A node is <i>paused</i> while its process does not run, as in a long garbage collection. When
- * it <i>wakes</i>, it reads the messages that waited in its sockets, which makes the leader seem to
- * have been alive more recently than it was.
+ * it <i>wakes</i>, it reads the messages that have waited in its sockets. It may then believe that
+ * the leader was alive a moment ago, although those messages are old.
  */
 final class LeaderLoss {
     /**
@@ -47,15 +48,15 @@ final class LeaderLoss {
     private final Map<String, Long> contacts = new HashMap<>();
 
     /**
-     * The voters that had just woken from a pause when they last heard from the leader. What they
-     * heard may have been an old message, so {@link #contacts} has the start of their pause
-     * instead.
+     * The voters that last heard from the leader just after waking from a pause. The message may
+     * have waited in a socket throughout the pause. So for these voters, {@link #contacts} has the
+     * time at which the pause began, and not the time at which they read the message.
      */
     private final Set<String> woken = new HashSet<>();
 
     /**
-     * For the leader and each voter that followed it, how many ms that node was without a leader
-     * until it found the next one, by its own measurement.
+     * Each node's own measurement of how many ms it had no leader, from losing this leader until
+     * finding the next. Only the lost leader and the voters that followed it are included.
      */
     private final Map<String, Long> measured = new HashMap<>();
 
@@ -100,9 +101,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether a node's measurement may be used to date the loss. That holds for the voters
-     * and the leader itself. It does not hold for a learner: no quorum waits for a learner, so the
-     * leader's messages may reach it much later.
+     * Returns whether the node's measurement of its time without a leader may be used to work out
+     * when the leader was lost. That is true for the voters and for the leader itself. It is false
+     * for a learner: the leader commits without waiting for learners, so its messages may reach one
+     * much later than they were sent.
      */
     private boolean isWitness(String node) {
         return voters.contains(node) || node.equals(former.leader());
@@ -110,9 +112,10 @@ final class LeaderLoss {
 
     private void readMeasurement(String node, WonElection election) {
         NodeEvent found = election.events().first(e -> e.node().equals(node) && findsLeader(e));
-        // Ignore a node that may have been on the old leader's side of a network split: it did not
-        // vote for the winner, and the old leader stepped down only when it saw the newer term.
-        // Such a node may have had a leader until after the election.
+        // Ignore a node that may have been on the old leader's side of a network split. The signs
+        // are that the node did not vote for the winner, and that the old leader stepped down only
+        // when it saw the newer term. Such a node may have followed the old leader until after the
+        // election, so its measurement would be too short.
         boolean ledOn = end != null
                 && "newer_term".equals(end.reason())
                 && !election.votes().contains(node);
@@ -155,8 +158,9 @@ final class LeaderLoss {
                 contacts.put(e.node(), Math.max(electedMs(), pausedMs));
                 woken.add(e.node());
             }
-            // The leader has certainly ended if its process has exited, or if it was removed from
-            // the voters and asked for this election as it left.
+            // The leadership has certainly ended in two cases: the voter has found that the
+            // leader's process has exited, or the leader was removed from the voters and handed
+            // over to the candidate in this event.
             boolean gone = e.isLeaderGone() || isRemoved() && e.isTransfer();
             goneMs = gone ? (Long) (e.timeMs() - silentMs) : goneMs;
         }
@@ -173,9 +177,10 @@ final class LeaderLoss {
         if (next == null || ms == null) {
             return recordedMs;
         }
-        // The measurement says when a node last heard from the leader, but a message can arrive
-        // long after its sender has stopped leading. So prefer the recorded end if that is clearly
-        // earlier, except after a handover.
+        // heardMs is when a node last heard from the leader. But a message can arrive long after
+        // its sender has stopped leading. So prefer recordedMs, the time at which an event shows
+        // the leadership to have ended, if that is clearly earlier. The exception is a leader that
+        // handed over to the next one, for which heardMs is always used.
         long heardMs = next.timeMs() - ms;
         boolean handedOver = isTransfer() && end != null && "handed_over".equals(end.reason());
         return recordedMs != null && !handedOver && recordedMs + WAKING_MS < heardMs
@@ -184,10 +189,12 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns how long the cluster had no leader before an election, or null if unknown. If that
-     * time was short, it prefers the figure that the winner gave in its report of the election.
-     * That report is in the Raft log, so the result is the same whichever journals are available.
-     * Otherwise it uses the nodes' measurements.
+     * Returns how many ms the cluster had no leader before {@code election}, or null if unknown.
+     * There are two sources. The preferred one is {@link WonElection#waitedMs()}, which gives only
+     * short times. It normally comes from the winner's description of the election in the Raft log,
+     * and so does not depend on which nodes' journals are available. The second source,
+     * {@link #measuredMs}, is used if the first has no value. It is also used if it gives at least
+     * {@link Outage#SHORTEST_MS} and the winner is among the nodes that measured.
      */
     private @Nullable Long leaderlessMs(WonElection election) {
         Long measuredMs = measuredMs(election);
@@ -204,8 +211,8 @@ final class LeaderLoss {
      *
      * <ul>
      *   <li>None of the nodes that measured voted for the winner.
-     *   <li>The old leader made no measurement, and is known to have gone on leading after those
-     *       nodes lost contact with it.
+     *   <li>The old leader made no measurement, and is known to have gone on leading after the
+     *       nodes that measured had lost contact with it.
      *   <li>The old leader won again, and its journal does not show when its previous term ended.
      * </ul>
      */
@@ -223,11 +230,11 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether the date is only a lower bound, so that the leader may really have been lost
-     * later. That is so if every node that measured the time without a leader was paused at the
-     * date, while a majority of the voters was not. The leader may have gone on leading that
-     * majority. Only the leader's own journal could tell for how long, so this applies only if that
-     * journal shows no end.
+     * Returns whether the date of the loss is only a lower bound, so that the leader may really
+     * have been lost later. That is the case if three conditions hold. All nodes that measured
+     * their time without a leader were paused at the date, so they would have missed the leader's
+     * later messages. A majority of the voters was not paused, so the leader may have gone on
+     * leading them. And the leader's own journal does not show when it stopped leading.
      */
     boolean isOnlyABound() {
         Long ms = dateMs;
@@ -265,23 +272,26 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether a voter's last contact shows when this leader was last alive: the message
-     * came from this leader, and had not waited in a socket while the voter was paused.
+     * Returns whether a voter's last contact with a leader shows when the lost leader was last
+     * alive. For that, the message must have come from the lost leader, and must not have waited in
+     * a socket while the voter was paused.
      */
     private boolean isFresh(WonElection.Contact contact) {
         return former.leader().equals(contact.leader()) && !woken.contains(contact.node());
     }
 
     /**
-     * Returns the time of the loss according to single events, without the nodes' measurements:
-     * when the leader stepped down, stopped, was paused or was removed, or when a voter found that
-     * its process had exited. Returns null if no event shows it.
+     * Returns the time of the loss as given directly by an event, without using the nodes'
+     * measurements of their time without a leader. It is when the leader stepped down, was shut
+     * down, was paused or was removed. If a voter found that the leader's process had exited, it
+     * can also be that voter's last contact with the leader. Returns null if no event gives a time.
      */
     private @Nullable Long recordedMs() {
         if (end == null && next != null && contacts.isEmpty()) {
-            // Nobody recorded the loss. If the leader was removed, its journal is no longer
-            // available, and it left as soon as its removal was committed. So use the time of the
-            // removal, if there was one.
+            // No node has recorded the loss, but another leader followed. This happens if the
+            // leader was removed from the cluster: it stepped down as soon as its removal was
+            // committed, and raftctl does not have the journal of a former member. So return the
+            // time of the removal, which is null if there was none.
             return removedMs;
         }
         Long ms = end == null || end.is(EventType.STARTED) || mayHavePaused()
@@ -292,10 +302,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Corrects {@code leaderMs}, a time at which the leader seems to have ended. Returns the later
-     * of that time and the last time at which one of the next leader's voters heard from this
-     * leader. The leader was still alive then, so an earlier time can only come from a clock that
-     * is behind.
+     * Corrects {@code leaderMs}, a time from the leader's own clock, in case that clock is behind.
+     * Returns the later of {@code leaderMs} and the last time at which a node that voted for the
+     * next leader heard from this leader. This leader was still leading when that node heard from
+     * it, so it cannot have been lost earlier.
      */
     private long afterLastContact(long leaderMs) {
         return next == null
@@ -319,9 +329,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether the leader was probably paused although its journal does not say so. Release
-     * 1.0.0 records no pauses, and is recognized by its lack of {@code quorum_changed} events. The
-     * sign of a pause is that the leader stepped down long after the voters last heard from it.
+     * Returns whether the leader was probably paused, although its journal does not say so. This
+     * applies only to a leader of release 1.0.0, which does not record pauses. That release is
+     * recognized by the absence of {@code quorum_changed} events in the leader's term. The sign of
+     * a pause is that the leader stepped down long after the voters last heard from it.
      */
     private boolean mayHavePaused() {
         return former.events().ofLeader(EventType.QUORUM_CHANGED) == null
@@ -382,8 +393,9 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns about when the leader could last commit. That can be before the loss, because a
-     * leader notices that it has lost its quorum only after an election timeout.
+     * Returns the approximate time at which the leader could last commit. That can be earlier than
+     * {@link #timeMs}, because a leader notices that it has lost its quorum only after an election
+     * timeout.
      */
     long lastCommitMs() {
         return quorumLost == null || reports.isEmpty()
@@ -394,8 +406,9 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether the leader was certainly lost: the date is known, the leader's journal shows
-     * its end, or so many voters have lost contact with it that the rest are no majority.
+     * Returns whether the leader was certainly lost. Any of three things proves that: the time of
+     * the loss is known; or the leader's journal shows that it stepped down, stopped or restarted;
+     * or so many voters have lost contact with it that the rest are not a majority.
      */
     boolean isCertain() {
         return isDated()
@@ -409,9 +422,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns the fault of the leader itself that ended its leadership, such as being down, stopped
-     * or paused. Returns null if the journals show none, for example because it handed over or lost
-     * its voters.
+     * Returns what happened to the leader itself to end its leadership, such as DOWN, STOPPED or
+     * PAUSED. The result is SILENT if it stopped answering for an unknown reason. Returns null if
+     * the journals show nothing wrong with the leader, for example because it handed over, or
+     * because its followers failed.
      */
     @Nullable
     Kind fate() {
@@ -438,17 +452,18 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns whether the leader was not among the voters of its own term, and no removal during
-     * that term is recorded. Such a node was elected only to commit the configuration that removes
-     * it, so its departure is no fault.
+     * Returns whether the leader was already not a voter when it was elected: it is not among the
+     * voters of its term, and no removal during that term is recorded. Such a node is elected only
+     * to commit the configuration that removes it, and then steps down. So its departure is not a
+     * failure.
      */
     private boolean hadToLeave() {
         return !isRemoved() && !voters.contains(former.leader());
     }
 
     /**
-     * Returns whether the leader campaigned for a later term within a few seconds of its loss. That
-     * shows that its process was still running.
+     * Returns whether the lost leader was a candidate for a later term within a few seconds of
+     * losing its leadership. That shows that its process was still running.
      */
     private boolean campaignedAtOnce() {
         return journals.after(former.term())
@@ -458,9 +473,10 @@ final class LeaderLoss {
     }
 
     /**
-     * Returns how many ms after the loss an event happened, or null if unknown. If the event's
-     * timestamp cannot be trusted, it uses the time for which the event's node had not heard from
-     * the leader, which needs no comparison of clocks.
+     * Returns how many ms after the loss of the leader an event happened, or null if unknown. The
+     * event's timestamp is used if its node's clock can be compared with the others. If not, the
+     * event may say for how long its node had not heard from this leader, and that duration is
+     * returned.
      */
     private @Nullable Long sinceLoss(NodeEvent e) {
         if (journals.has(e)) {
@@ -471,13 +487,16 @@ final class LeaderLoss {
 
     /**
      * Returns the voters that stopped answering the leader, and so made it lose its quorum. The
-     * list is empty if the leader had a fault of its own.
+     * list is empty if the leader did not record a lost quorum, or if it had a fault of its own,
+     * such as a pause.
      */
     List<String> silent() {
         return quorumLost == null || fate() != null ? List.of() : quorumLost.silent();
     }
 
-    /** Returns the voters that were already silent while the leader still had a quorum. */
+    /**
+     * Returns the voters that had already stopped answering the leader while it could still commit.
+     */
     List<String> silentBefore() {
         return silentAt(lastCommitMs());
     }

@@ -9,14 +9,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The period in which a node was the leader, as far as the nodes' event journals show it.
+ * The period in which a node was the leader, as far as the events that the nodes have recorded show
+ * it. Times are in ms since the epoch.
  *
  * @param fromMs the earliest time at which the node is known to have led
- * @param toMs when its leadership ended, or the last time that it was known to be alive if that is
- *     unknown. It is null if nothing shows that the leadership has ended.
- * @param clock the node from whose clock {@code toMs} is taken
+ * @param toMs when the leadership ended. If that time is unknown, this is the last time at which
+ *     the node is known to have been alive. It is null if nothing shows that the leadership has
+ *     ended.
+ * @param clock the id of the node from whose clock {@code toMs} is taken
  * @param dated whether {@code toMs} is the actual end, and not just the last sign of life
- * @param failed whether the node itself failed, as opposed to handing over or losing its voters
+ * @param failed whether the leader itself failed, as opposed to handing over or losing its
+ *     followers
  */
 public record Leadership(
         String node,
@@ -27,9 +30,10 @@ public record Leadership(
         boolean dated,
         boolean failed) {
     /**
-     * Returns the most recent leader that any node's election timeout mentions, with a period of 1
-     * ms that ends when that node last heard from it. This is the fallback if the journals are so
-     * short that they no longer contain any election.
+     * Returns the last known leader, for the case that the recorded events do not reach back to any
+     * election. An election timeout event names the leader that the node last heard from, and says
+     * how long ago that was. This method takes the latest such contact. The start of the leadership
+     * is unknown, so the returned period is just the 1 ms before that contact.
      */
     static Optional<Leadership> lastHeard(Collection<NodeEvent> events) {
         List<Leadership> heard = new ArrayList<>();

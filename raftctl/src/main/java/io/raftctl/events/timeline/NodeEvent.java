@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * An event, such as a vote, a restart or a snapshot, from a node's <i>journal</i>: the local list
  * of events that each node keeps for operators.
  *
- * <p>The accessor of a field that the event lacks returns null, false or an empty list. Use those
- * accessors for any decision. Only code that merely prints a field should look it up by its name.
+ * <p>Each type of event has its own fields. Code that makes a decision should read them with the
+ * named accessors, such as {@link #leader}. If the event lacks the field, these return null, false,
+ * an empty list or a default number. Only code that merely prints a field should look it up by a
+ * string.
  *
  * @param timeMs the time in ms since the epoch, from the node's own clock
  * @param seq the sequence number within the node's journal
@@ -60,38 +62,42 @@ public record NodeEvent(
     }
 
     /**
-     * Returns when the reported thing happened. That is the event's own time, except if the node
-     * only learned of an election afterwards: then it is the time of that election.
+     * Returns when the thing that this event reports happened. That is normally {@link #timeMs}.
+     * The exception is an event in which a node learns of an earlier election from the Raft log.
+     * For that event, this returns the time of the election.
      */
     long happenedMs() {
         return numberOr("electedMs", timeMs);
     }
 
     /**
-     * Returns the leader that the event names. In an election timeout or a vote, that is the last
-     * leader from which the node had heard.
+     * Returns the id of the leader that the event names, or null. In an election timeout or a vote,
+     * that is the last leader from which the node had heard.
      */
     public @Nullable String leader() {
         return text("leader");
     }
 
     /**
-     * For the result of an election, returns the last leader from which the winner had heard before
-     * it campaigned.
+     * For an event that reports a won election, returns the last leader from which the winner had
+     * heard before it campaigned.
      */
     public @Nullable String heard() {
         return text("heard");
     }
 
     /**
-     * For an election timeout, a vote or the result of an election, returns for how long the node
-     * had not heard from a leader.
+     * For an election timeout or a vote, returns for how many ms the node had not heard from a
+     * leader. For an event that reports a won election, returns the same for the winner.
      */
     public @Nullable Long silentMs() {
         return number("silentMs");
     }
 
-    /** Returns whether the last leader's process was known to have exited. */
+    /**
+     * Returns whether the event says that the previous leader's process had exited, as opposed to
+     * being merely silent.
+     */
     public boolean isLeaderGone() {
         return flag("gone");
     }
@@ -128,7 +134,10 @@ public record NodeEvent(
         return texts("votes");
     }
 
-    /** Returns a node id and a reason for each refusal, such as {@code n4 log_behind}. */
+    /**
+     * For an event that reports a won election, returns the voters that refused to vote for the
+     * winner. Each element has a node id and a reason, such as {@code n4 log_behind}.
+     */
     public List<String> refusals() {
         return texts("refusals");
     }
@@ -235,7 +244,10 @@ public record NodeEvent(
         return numberOr("from", 0);
     }
 
-    /** Returns the feature level to which a {@code config_changed} event has raised the cluster. */
+    /**
+     * Returns the feature level (the version of the data formats and commands in use) to which a
+     * {@code config_changed} event has raised the cluster, or null if it has not raised the level.
+     */
     @Nullable
     Long raisedLevel() {
         return number("raisedFeatureLevel");
@@ -247,8 +259,9 @@ public record NodeEvent(
     }
 
     /**
-     * For an event in which a node finds a leader, returns how long it had been without one,
-     * measured on its monotonic clock. Releases up to 1.2.0 do not record that.
+     * For an event in which a node finds a leader, returns for how many ms the node had been
+     * without one, measured on its monotonic clock. Returns null for an event from release 1.2.0 or
+     * older, which does not record that.
      */
     @Nullable
     Long leaderlessMs() {

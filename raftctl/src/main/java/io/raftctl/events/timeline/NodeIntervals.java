@@ -13,10 +13,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Derives from a node's own event journal the intervals of time in which the node could not do its
- * part: it was down, stopped or paused, its disk was stalled or full, or its log was damaged or
- * being rebuilt. The events must come from a part of the journal in which the node's clock did not
- * jump.
+ * Finds the periods in which a node had a fault: it was down, stopped or paused, its disk was
+ * stalled or full, or its log was damaged or being rebuilt. The evidence is the node's own
+ * <i>journal</i>, the list of events, such as restarts and votes, that it records. The events must
+ * come from a part of the journal in which the node's clock did not jump.
  */
 final class NodeIntervals {
     /**
@@ -29,9 +29,9 @@ final class NodeIntervals {
     private final Map<Kind, NavigableMap<Long, Fault>> faultsByEnd = new EnumMap<>(Kind.class);
 
     /**
-     * One interval in which the node had a fault. {@code toMs} is Long.MAX_VALUE if the journal
-     * shows no end. A crash leaves no event, so the node counts as down from its last event before
-     * the restart.
+     * One period in which the node had a fault. {@code toMs} is Long.MAX_VALUE if the journal shows
+     * no end. A crash is not recorded, so a DOWN period begins at the node's last event before it
+     * started again.
      */
     record Fault(Kind kind, long fromMs, long toMs) {}
 
@@ -48,11 +48,11 @@ final class NodeIntervals {
             } else if (e.is(EventType.STOPPING)) {
                 absence = Kind.STOPPED;
             } else if (absence != Kind.STOPPED) {
-                // Decide how to count the time from this event on, in case the next event is a
-                // start. Normally the node counts as down since this event. But after several
-                // failed campaigns, a node records only a few of its further attempts, so it may
-                // have run much longer. It then counts only as silent, which means that the cause
-                // is unknown.
+                // If the next event turns out to be a start, the node has crashed at some point
+                // after this event. Decide how to classify the gap between the two. Normally the
+                // node counts as DOWN for all of it. But a node that has lost several elections in
+                // a row records only a few of its further attempts, so it may have kept running for
+                // most of the gap. It then counts as SILENT, which means that its state is unknown.
                 absence = e.times() >= Campaign.LAST_COUNTED_ATTEMPT ? Kind.SILENT : Kind.DOWN;
             }
             read(e);

@@ -19,17 +19,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the faults that kept the voters from having a leader, between the loss of one leader and
  * the next election. Each fault is an {@link OutageFactor}, such as "n2 was down" or "n1 was cut
- * off from n3". The evidence is the nodes' event journals. The constructor works in four steps:
+ * off from n3". The evidence is the nodes' <i>journals</i>: the lists of events, such as votes and
+ * restarts, that each node records. The constructor works in four steps:
  *
  * <ol>
  *   <li>Collect the faults that are recorded directly: what happened to the lost leader, and the
  *       times in which a voter's own journal shows it down, paused or with a faulty disk.
  *   <li>Find the requests that got no answer: the heartbeats that the leader sent before it lost
  *       its quorum, and the candidates' requests for pre-votes.
- *   <li>Explain each missing answer by the journal of the node that did not answer. If that shows a
- *       fault, the fault is the reason. If there is no journal for that time, the node is merely
- *       <i>silent</i>, unless another of its faults is known. If the journals show that both nodes
- *       were running, the link between them was broken.
+ *   <li>Explain each missing answer by the journal of the node that did not answer. If the journal
+ *       shows a fault, that fault is the reason. If the journal does not cover that time, the node
+ *       is reported as <i>silent</i>, unless it is known to have had some other fault. If the
+ *       journals show that both nodes were running, the network link between them was broken.
  *   <li>Blame the broken links on as few nodes as possible, which count as <i>cut off</i>.
  * </ol>
  *
@@ -37,29 +38,31 @@ import org.jspecify.annotations.Nullable;
  * that it was stopped. n3's journal shows that it was running and campaigning, without an answer
  * from n1. The result is "n2 was stopped" and "n1 was cut off from n3".
  *
- * <p>Step 3 has one difficulty. A node does not record a pause of 2 s or less, and such a pause
- * looks just like a broken link. So a link is blamed only if, for {@link #BRIEF_MS} after the
- * request, neither node answered the other and neither had a fault.
+ * <p>Step 3 has one difficulty. A node's process can be <i>paused</i>, as in a long garbage
+ * collection. The node does not record a pause of 2 s or less, and such a pause looks just like a
+ * broken link. So a link is blamed only if, for {@link #BRIEF_MS} after the request, neither node
+ * answered the other and neither had a fault.
  *
  * <p>{@link #all} returns the faults that were found, {@link #first} those that began the outage,
  * and {@link #overcome} those whose end allowed the next election.
  */
 final class Obstacles {
     /**
-     * How long an answer may take before it counts as missing. A node that has just started or
-     * recovered also gets this long to connect to its peers.
+     * How long an answer to a request may take before it counts as missing. A node that has just
+     * started or recovered is also allowed this time to connect to its peers.
      */
     private static final long SETTLING_MS = 900;
 
     /**
-     * The longest silence that an unrecorded pause can explain: the longest pause that a node does
-     * not record, plus the wait for its next campaign.
+     * The longest time for which a node can seem silent because of a pause that its journal does
+     * not show. It is the sum of the longest pause that is not recorded (2 s), and the time until
+     * the node next asks for votes.
      */
     private static final long BRIEF_MS = 4000;
 
     /**
-     * The faults that explain why a node did not answer. A stalled disk is among them, because a
-     * node that has voted sends nothing until its vote is fsynced.
+     * The kinds of fault that explain why a node did not answer. A stalled disk is among them,
+     * because a node that has voted sends nothing until its vote is fsynced.
      */
     private static final Set<Kind> ABSENT = Set.of(
             Kind.DOWN, Kind.STOPPED, Kind.PAUSED, Kind.SILENT, Kind.DISK_STALLED, Kind.DAMAGED);
@@ -70,9 +73,15 @@ final class Obstacles {
     private final long toMs;
     /** The faults that were found, in the order of their discovery. */
     private final Set<OutageFactor> found = new LinkedHashSet<>();
-    /** The faults from the voters' own journals that ended by the time of the next election. */
+    /**
+     * The faults that the voters' own journals show to have ended by the next election. See
+     * {@link #readFaults} for which of them count.
+     */
     private final Set<OutageFactor> over = new LinkedHashSet<>();
-    /** For each node, the peers to which its link was broken. {@link #blameLinks} empties it. */
+    /**
+     * For each node, the peers to which its connection was broken. {@link #blameLinks} turns these
+     * entries into faults, and removes them.
+     */
     private final Map<String, Set<String>> brokenLinks = new TreeMap<>();
 
     Obstacles(LeaderLoss loss, AlignedJournals journals, JournalCoverage coverage, long toMs) {
@@ -92,9 +101,9 @@ final class Obstacles {
                 && loss.silent().stream()
                         .anyMatch(voter ->
                                 spokeSoon(loss.former.leader(), voter, loss.lastCommitMs()))) {
-            // The leader lost all other voters at once, yet one of them was in contact with it
-            // again moments later. The leader itself may have had a pause that was too short to be
-            // recorded. So blame neither its links nor the voters that answered again.
+            // The leader lost all other voters at once, yet it was in contact with one of them
+            // again moments later. So the leader itself may have had a pause that was too short to
+            // be recorded. Blame neither the network nor the voters that were in contact again.
             brokenLinks.clear();
             found.removeIf(factor -> factor.kind() == Kind.SILENT
                     && spokeSoon(loss.former.leader(), factor.node(), loss.lastCommitMs()));
@@ -109,14 +118,14 @@ final class Obstacles {
     }
 
     /**
-     * Collects the faults that a voter's own journal shows. A fault goes into {@link #found} if it
-     * lasted for at least {@link Outage#SHORTEST_MS} of the time without a leader. It goes into
-     * {@link #over} if it ended by the election, and either lasted that long or ended only just
-     * before.
+     * Collects the faults that a voter's own journal shows for the time without a leader. A fault
+     * is added to {@link #found} if it overlaps that time by at least {@link Outage#SHORTEST_MS}. A
+     * fault that had ended by the next election is added to {@link #over} if it is in
+     * {@code found}, or if it ended at most {@code SHORTEST_MS} before the election.
      *
-     * <p>A crash leaves no event, so a voter counts as down from its last event until its next
-     * start. That is a safe guess, because a running voter without a leader would soon have
-     * recorded something.
+     * <p>A crash is not recorded, so a voter counts as down from its last event until its next
+     * start. That is a safe guess here, because a running voter without a leader would soon have
+     * recorded an election timeout.
      */
     private void readFaults(String voter) {
         for (Fault fault : journals.faults(voter, fromMs, toMs)) {
@@ -136,11 +145,11 @@ final class Obstacles {
     }
 
     /**
-     * Finds the voters that did not answer a candidate's requests for pre-votes, and has
-     * {@link #unanswered} explain each. A journal leaves out most repeated answers, but between two
-     * recorded attempts it has one from every voter that kept answering. So a voter without one did
-     * not answer. This method also adds a fault for each voter that refused because of a stalled
-     * disk or a lost log.
+     * Finds the voters that did not answer a candidate's requests for pre-votes, and calls
+     * {@link #unanswered} to explain each case. A candidate's journal leaves out most repeated
+     * answers. But between two recorded attempts, it has at least one answer from every voter that
+     * kept answering, so a voter with none did not answer. This method also adds a fault for each
+     * voter that refused its pre-vote because of a stalled disk or a lost log.
      */
     private void readCampaigns(JournalCoverage coverage) {
         NodeEvent attempt = null;
@@ -181,14 +190,15 @@ final class Obstacles {
     }
 
     /**
-     * Explains why {@code voter} did not answer by {@code dueMs} a request that {@code asker} sent
-     * at {@code askedMs}. It records either a fault of the voter or a broken link, or nothing if
-     * the journals leave the reason open.
+     * Explains a request that got no answer. The node {@code asker} sent it at {@code askedMs}, and
+     * {@code voter} had not answered by {@code dueMs}. This method adds either a fault of the voter
+     * to {@link #found}, or the pair of nodes to {@link #brokenLinks}. It adds nothing if the
+     * journals leave the reason open.
      */
     private void unanswered(String asker, String voter, long askedMs, long dueMs) {
         Kind absence = absence(voter, askedMs, dueMs);
-        // The missing answer is evidence only if the asker itself was working. A node that has just
-        // come back may have asked before it was connected.
+        // A missing answer proves something only if the asking node was working itself. If that
+        // node had just started or recovered, it may have asked before it was connected.
         boolean asked = absence(asker, askedMs, dueMs) == null;
         if (absence != null && (asked || absence != Kind.SILENT)) {
             found.add(new OutageFactor(voter, absence));
@@ -202,13 +212,14 @@ final class Obstacles {
     }
 
     /**
-     * Returns whether either node answered the other's request for a vote or pre-vote within
-     * {@link #BRIEF_MS} after the time {@code silentMs}. If so, the silence may have been a pause
-     * that was too short to be recorded, and the link must not be blamed.
+     * Returns whether the two nodes were in contact again soon after {@code silentMs}, the time of
+     * a request that got no answer. That is the case if either node answered the other's request
+     * for a vote or pre-vote within {@link #BRIEF_MS}. The silence may then have been a pause that
+     * was too short to be recorded, so the network must not be blamed.
      *
-     * <p>Normally the answer must have been recorded by its receiver. If {@code other} has no
-     * journal for that time, it is enough that {@code one} sent an answer, because that may have
-     * arrived.
+     * <p>Normally an answer counts only if its receiver has recorded it. If the journal of
+     * {@code other} does not cover that time, it is enough that {@code one} has recorded sending an
+     * answer, because the answer may have arrived.
      */
     private boolean spokeSoon(String one, String other, long silentMs) {
         boolean missing = !journals.covers(other, silentMs);
@@ -220,10 +231,11 @@ final class Obstacles {
     }
 
     /**
-     * Returns whether, within {@link #BRIEF_MS} after {@code timeMs}, a node had a fault that kept
-     * it from answering. Its link must then not be blamed for a silence at {@code timeMs}: the node
-     * had no chance to show that the link works, and a stalled disk may have begun earlier than its
-     * journal says.
+     * Returns whether the node had a fault that kept it from answering, at any time in the
+     * {@link #BRIEF_MS} after {@code timeMs}. If so, a request that went unanswered at
+     * {@code timeMs} must not be blamed on the network, for two reasons. The node had no chance to
+     * show soon afterwards that its connection works. And if the fault is a stalled disk, the stall
+     * may have begun earlier than the journal says.
      */
     private boolean failsSoon(String node, long timeMs) {
         return journals.faults(node, timeMs, timeMs + BRIEF_MS).stream()
@@ -269,9 +281,11 @@ final class Obstacles {
     }
 
     /**
-     * Returns the faults that began the outage. If the leader itself failed, that is its fault. If
-     * it lost its quorum, these are the faults of the last voters that it lost, or of its links to
-     * them. Voters that had been silent earlier only prolonged the outage.
+     * Returns the faults that began the outage, that is, the time without commits. If the leader
+     * itself failed, the result is that one failure. If the leader lost its quorum, the result is
+     * the faults of the last voters to fall silent, or the broken links to those voters. Voters
+     * that had fallen silent earlier are left out, because the leader could still commit without
+     * them.
      */
     List<OutageFactor> first() {
         String leader = loss.former.leader();
@@ -282,9 +296,9 @@ final class Obstacles {
                     .toList();
         }
         if (loss.silent().isEmpty() && loss.isCertain()) {
-            // The leader stepped down without a fault or a lost quorum, as in a transfer. The
-            // outage then began with the faults that kept a successor from winning: broken links,
-            // and the faults that voters had at that moment.
+            // The leader stepped down although it had neither failed nor lost its quorum, as in a
+            // transfer of leadership. The outage was then caused by whatever kept a successor from
+            // winning: broken links, and the faults that voters had when the leader stepped down.
             return found.stream()
                     .filter(factor -> factor.kind() == Kind.CUT_OFF
                             || journals.faults(factor.node(), fromMs, fromMs + SETTLING_MS).stream()
@@ -310,13 +324,14 @@ final class Obstacles {
         if (!ofVoters.isEmpty() || loss.silent().isEmpty()) {
             return ofVoters;
         }
-        // Nothing explains the voters' silence. If the leader had a fault of its own, such as a
-        // stalled disk, blame that, because it may be why the leader heard no answers.
+        // The journals do not explain why the voters were silent. If the leader had a fault of its
+        // own, such as a stalled disk, blame that fault, because it may have kept the leader from
+        // hearing their answers.
         List<OutageFactor> own = found.stream()
                 .filter(factor -> factor.node().equals(leader) && ABSENT.contains(factor.kind()))
                 .toList();
-        // Otherwise say only that the leader got no answer. Either it or the voters may have had a
-        // pause that was too short to be recorded.
+        // If the leader had no fault either, say only that it got no answer. The leader or the
+        // voters may have had a pause that was too short to be recorded.
         return !own.isEmpty()
                 ? own
                 : List.of(new OutageFactor(leader, Kind.UNANSWERED, loss.silent()));
@@ -327,10 +342,11 @@ final class Obstacles {
     }
 
     /**
-     * Returns the faults whose end allowed the next election. Only the faults of nodes that voted
-     * for the winner count. They are of three kinds: a fault that the node's journal shows to have
-     * ended by the election, an unexplained silence that ended with the node's vote, and a broken
-     * link between the winner and one of its voters, which must have worked again for that vote.
+     * Returns the faults whose end made the election {@code next} possible. Only faults of nodes
+     * that voted for the winner count. There are three kinds. The first is a fault that, according
+     * to the node's journal, had ended by the election. The second is an unexplained silence of the
+     * node, which was over when the node voted. The third is a broken link between the winner and a
+     * node that voted for it, because that link must have worked again for the vote.
      */
     List<OutageFactor> overcome(WonElection next) {
         List<OutageFactor> ended = new ArrayList<>(over);

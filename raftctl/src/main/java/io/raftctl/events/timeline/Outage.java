@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
  * A period in which the cluster could not commit anything, because it had no leader or its leader
  * could not commit.
  *
- * @param timeMs when the outage began. If its length is unknown, it may have begun later than this.
- * @param term the term in which it began
+ * @param timeMs when the outage began, in ms since the epoch. If the outage's length is unknown,
+ *     this is only the earliest time at which it may have begun.
+ * @param term the term in which the outage began
  * @param began the faults that cost the cluster its leader or its quorum, or empty if unknown
- * @param prolonged the other faults during the outage, including those that were there before it
- * @param end how it ended, or null if no node's journal records an end
+ * @param prolonged the other faults during the outage, including those that began before it
+ * @param end how the outage ended, or null if no node has recorded an end
  */
 public record Outage(
         long timeMs,
@@ -34,9 +35,7 @@ public record Outage(
      */
     static final long SHORTEST_MS = 3000;
 
-    /**
-     * If an outage begins within this time of the previous one's end, the two are reported as one.
-     */
+    /** The longest gap between two outages that still lets {@link #listed} report them as one. */
     private static final long RESPITE_MS = 1000;
 
     /**
@@ -61,8 +60,8 @@ public record Outage(
     }
 
     /**
-     * Returns whether the outage began in the term {@code other}, ended in it, or lasted through
-     * it.
+     * Returns whether the outage overlaps the Raft term with the number {@code other}: the outage
+     * began in that term, ended in it, or lasted through it.
      */
     public boolean touches(long other) {
         return term <= other && (end == null || other <= end.term);
@@ -93,8 +92,9 @@ public record Outage(
     }
 
     /**
-     * Returns whether the outage should be reported: it lasted for at least {@link #SHORTEST_MS},
-     * or may have, because its end or its exact length is unknown.
+     * Returns whether the outage is long enough to be reported, which means at least
+     * {@link #SHORTEST_MS}. If its exact length is unknown, the difference between the times of its
+     * start and end is used. An outage without a known end is always reported.
      */
     boolean isNotable() {
         return end == null
@@ -103,9 +103,9 @@ public record Outage(
     }
 
     /**
-     * Returns the outages to report, given all of them in order. It merges an outage into the
-     * previous one if it follows within {@link #RESPITE_MS}, and leaves out those that are too
-     * short.
+     * Returns the outages to report, given all outages in order of time. An outage that is long
+     * enough to be reported is merged into the previous one if the gap between them is at most
+     * {@link #RESPITE_MS}. Afterwards, the outages that are too short are left out.
      */
     static List<Outage> listed(List<Outage> all) {
         Deque<Outage> joined = new ArrayDeque<>();
@@ -129,8 +129,9 @@ public record Outage(
     }
 
     /**
-     * Merges this outage with {@code next}, which continues it. The result begins like this one and
-     * ends like {@code next}, and {@code totalMs} is its length, or null if that is unknown.
+     * Merges this outage with {@code next}, which continues it. The result has the start of this
+     * outage and the end of {@code next}. {@code totalMs} is the length of the result, or null if
+     * that is unknown.
      */
     Outage followedBy(Outage next, @Nullable Long totalMs) {
         return new Outage(

@@ -5,11 +5,12 @@ import io.raftd.text.Phrases;
 import java.util.List;
 
 /**
- * Something that began, prolonged or ended an outage (a time without commits), such as a node being
- * down or an election.
+ * Something that began, prolonged or ended an outage (a time in which nothing could commit).
+ * Examples are that a node was down, or that a node was elected.
  *
+ * @param node the id of the node to which it happened
  * @param peers for {@link Kind#CUT_OFF} and {@link Kind#UNANSWERED}, the nodes that {@code node}
- *     could not reach or got no answer from. Otherwise it is empty.
+ *     could not reach or got no answer from. For the other kinds it is empty.
  */
 public record OutageFactor(String node, Kind kind, List<String> peers) {
     /**
@@ -22,11 +23,11 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         REMOVED(" was removed from the voters", " voted again"),
         PAUSED(" was paused", " ran again"),
         CUT_OFF(" was cut off from ", " reached "),
-        /** The node did not answer, and the journals do not show why. */
+        /** The node did not answer, and the events that the nodes have recorded do not show why. */
         SILENT(" did not answer", " answered again"),
         /**
-         * The node got no answer from its peers, and the nodes' event journals do not show whether
-         * it, the peers or the links were at fault.
+         * The node got no answer from its peers, and the events that the nodes have recorded do not
+         * show whether the node, its peers or the network were at fault.
          */
         UNANSWERED(" got no answer from ", " heard from "),
         DISK_STALLED("'s disk was stalled", "'s disk answered again"),

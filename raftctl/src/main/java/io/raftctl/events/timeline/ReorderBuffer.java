@@ -6,14 +6,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Puts journal events in order while raftctl keeps polling the nodes for new events. Nodes are not
- * polled at exactly the same moment, so an event can arrive one poll before its cause. This buffer
- * therefore holds each event back for up to one poll.
+ * Puts the nodes' events, such as votes, in order while raftctl prints them live. raftctl fetches
+ * the new events of all nodes in repeated rounds, called polls. Within a poll, it does not ask all
+ * nodes at exactly the same moment, so an event can arrive one poll before the event that caused
+ * it. This buffer therefore holds each event back until the next poll at the latest.
  */
 public final class ReorderBuffer {
     private List<NodeEvent> held = new ArrayList<>();
 
-    /** Adds the events of a poll, and returns the events that are now ready to print, in order. */
+    /**
+     * Takes the events that one poll has fetched, and returns the events that are ready to print,
+     * in order. Those are the events that were held back from the previous poll, and any new events
+     * that belong before one of them.
+     */
     public List<NodeEvent> next(List<NodeEvent> found) {
         Set<NodeEvent> due = new HashSet<>(held);
         List<NodeEvent> all = new ArrayList<>(held);

@@ -11,7 +11,10 @@ import java.util.Objects;
 public final class SlowWriteText {
     private SlowWriteText() {}
 
-    /** Names a step and its node in a few words, such as "fsync on n3". */
+    /**
+     * Names the step of a write that was slow, and the node involved, in a few words, such as
+     * "fsync on n3".
+     */
     public static String cause(String step, String node) {
         return switch (step) {
             case "network", "send_queue", "round_trip" -> step.replace('_', ' ') + " to " + node;
@@ -20,7 +23,10 @@ public final class SlowWriteText {
         };
     }
 
-    /** Describes one step, such as "n3's disk takes 180 ms for an fsync". */
+    /**
+     * Says how long one step of a write takes, such as "n3's disk takes 180 ms for an fsync".
+     * {@code us} is the step's duration in microseconds.
+     */
     public static String step(String step, String node, long us) {
         String time = Phrases.latency(us);
         return switch (step) {

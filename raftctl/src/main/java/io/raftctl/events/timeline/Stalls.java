@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a leader's <i>stalls</i>: the periods in which it remained the leader but could not commit,
- * for example because too many disks were full or its process was paused. They are read from the
- * leader's own event journal, where it reports each change in the state of its quorum.
+ * for example because too many disks were full or its process was paused. The evidence is the
+ * leader's <i>journal</i>, its local list of events. There the leader records a <i>report</i>
+ * whenever it becomes able or unable to commit, or the faults of its voters change.
  */
 final class Stalls {
     private final List<Report> reports = new ArrayList<>();
@@ -20,8 +21,8 @@ final class Stalls {
     private @Nullable Outage open;
 
     /**
-     * One report of the leader about its quorum: whether it can commit, and which faults the voters
-     * have. It holds from this event until the next report.
+     * One report in the leader's journal: whether the leader can commit, and which faults the
+     * voters have. It stays true from the time of its event until the next report.
      */
     private record Report(NodeEvent event, boolean commits, List<OutageFactor> faults) {
         long blockedSinceMs() {
@@ -30,9 +31,11 @@ final class Stalls {
     }
 
     /**
-     * Finds the stalls of the winner of an election. {@code replaced} tests whether another node
-     * had already been elected at the time of an event. A pause that ended after another node was
-     * elected is no stall, because the leader did not remain the leader.
+     * Finds the stalls that the winner of {@code election} had during its term.
+     *
+     * @param replaced tests whether another node had already been elected at the time of a given
+     *     event. A pause of the leader's process is not counted as a stall if it ended after such
+     *     an election, because the node did not remain the leader.
      */
     Stalls(WonElection election, Predicate<NodeEvent> replaced) {
         read(election.events(), election.leader(), replaced);
@@ -60,8 +63,8 @@ final class Stalls {
             } else if (e.is(EventType.QUORUM_CHANGED)) {
                 reports.add(new Report(e, e.commits(), e.voterFaults()));
             } else if (!reportsQuorum && "no_space".equals(e.storageFault())) {
-                // A leader of release 1.0.0 does not report the state of its quorum. It only
-                // records when its own disk is full and when it has space again, so use those
+                // A leader of release 1.0.0 records no QUORUM_CHANGED events. It only records when
+                // its own disk becomes full and when the disk has space again, so treat those
                 // events as its reports.
                 boolean room = e.is(EventType.STORAGE_RECOVERED);
                 OutageFactor full = new OutageFactor(leader, Kind.DISK_FULL);
@@ -84,8 +87,8 @@ final class Stalls {
     }
 
     /**
-     * Returns the stall that begins with the report at index {@code first} and ends with the report
-     * at index {@code end}. If {@code end} is past the last report, the stall has no end.
+     * Returns the stall that begins with {@code reports.get(first)} and ends with
+     * {@code reports.get(end)}. If {@code end} equals the number of reports, the stall has no end.
      */
     private Outage stall(int first, int end) {
         List<OutageFactor> began = List.of();
@@ -113,8 +116,9 @@ final class Stalls {
         Report resumed = reports.get(end);
         List<OutageFactor> over = without(faults, resumed.faults);
         if (over.isEmpty() && end + 1 < reports.size() && reports.get(end + 1).commits) {
-            // Commits can resume just before the leader learns which fault has ended. So look for
-            // the fault that has disappeared in the following report.
+            // The report that commits have resumed still lists all the faults. Commits can resume
+            // just before the leader learns which fault has ended, so look for a fault that has
+            // disappeared in the following report.
             over = without(resumed.faults, reports.get(end + 1).faults);
         }
         NodeEvent e = resumed.event;
@@ -123,9 +127,10 @@ final class Stalls {
     }
 
     /**
-     * Returns the factors with "slow to acknowledge" replaced by "stalled disk" for each voter
-     * whose disk is stalled according to {@code all}. The leader sees a voter fall behind before it
-     * learns that the voter's disk is the reason.
+     * Returns {@code factors} with a more precise fault where one is known. BEHIND (slow to
+     * acknowledge entries) is replaced with DISK_STALLED for each voter that has DISK_STALLED in
+     * {@code all}. This is needed because the leader sees a voter fall behind before it learns that
+     * the voter's disk is the reason.
      */
     private static List<OutageFactor> precise(List<OutageFactor> factors, List<OutageFactor> all) {
         return factors.stream()
@@ -146,8 +151,8 @@ final class Stalls {
     }
 
     /**
-     * Returns the last stall if the leader never reported that it could commit again, and otherwise
-     * null.
+     * Returns the stall that has not ended, because the leader never reported that it could commit
+     * again. Returns null if there is none.
      */
     @Nullable
     Outage open() {
@@ -155,9 +160,10 @@ final class Stalls {
     }
 
     /**
-     * Returns how many ms lie between the start of the {@link #open} stall and {@code endMs}, which
-     * is a time on the common clock to which {@code journals} converts the times of all nodes.
-     * Returns null if the leader's clock cannot be compared with that one.
+     * Returns how many ms lie between the start of the unfinished stall ({@link #open}) and
+     * {@code endMs}. {@code journals} converts the times of all nodes to one common clock, and
+     * {@code endMs} must be a time on that clock. Returns null if the leader's times cannot be
+     * converted.
      */
     @Nullable
     Long openUntil(long endMs, AlignedJournals journals) {

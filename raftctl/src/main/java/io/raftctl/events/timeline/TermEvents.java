@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the journal events of all nodes for one Raft term, in timeline order. Its methods answer
- * questions about that term's election.
+ * The events, such as votes and timeouts, that all nodes have recorded for one Raft term, in the
+ * order in which they happened. Each node keeps its events in a local list, its <i>journal</i>. The
+ * methods answer questions about the term's election and its leader.
  */
 final class TermEvents {
     final long number;
@@ -48,9 +49,10 @@ final class TermEvents {
     }
 
     /**
-     * Returns the event in which the winner reports its election, or null if no journal has that
-     * report. The winner also writes the report to the Raft log, so the other nodes record it as an
-     * event too, and any node's journal can supply it.
+     * Returns an event with the result of the term's election, or null if no journal has one. That
+     * is preferably the event that the winner recorded when it won. The winner also writes the
+     * result to the Raft log, and the other nodes record it when they read it there. So their
+     * events can be used if the winner's is missing.
      */
     @Nullable
     NodeEvent result() {

@@ -12,14 +12,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election that had a winner, as the nodes' event journals record it. The winner's <i>report</i>
- * is its own description of the election. It is replicated in the Raft log, so any node's journal
- * may have it.
+ * An election that had a winner, as far as the nodes' journals show it. A <i>journal</i> is the
+ * list of events, such as votes, that a node records. The winner's <i>report</i> is its own
+ * description of the election, with the votes and the duration. The report is replicated in the
+ * Raft log, so any node's journal may have it.
  *
- * @param timeMs when the election was won. The time is from the winner's clock if its report is
- *     known.
+ * @param events the events of all nodes in the election's term
+ * @param leader the winner
+ * @param timeMs when the election was won. The time is from the winner's clock if the report is
+ *     available.
  * @param votes the nodes known to have voted for the winner
- * @param electionMs the length of the campaign, or null if unknown
+ * @param electionMs how long the winner campaigned, or null if unknown
  */
 record WonElection(
         TermEvents events,
@@ -28,12 +31,12 @@ record WonElection(
         List<String> votes,
         @Nullable Long electionMs) {
     /**
-     * What a node had last heard from a leader when it campaigned or voted in this election.
+     * A node's last contact with a leader before it campaigned or voted in this election.
      *
-     * @param leader the leader that it last heard from, or null if it has heard from none since it
-     *     started or since it was the leader itself
-     * @param silentMs for how long it had heard from no leader
-     * @param source the event that records this
+     * @param leader the leader that the node last heard from. It is null if the node has heard from
+     *     none since it started, or since it was the leader itself.
+     * @param silentMs for how long the node had heard from no leader
+     * @param source the event from which these facts are taken
      */
     record Contact(String node, @Nullable String leader, long silentMs, NodeEvent source) {}
 
@@ -68,11 +71,11 @@ record WonElection(
     }
 
     /**
-     * Returns whether there must have been another leader between the election {@code earlier} and
-     * this one, which no journal shows. That is so if terms lie between the two elections, and
-     * there was evidently a leader shortly before this one: either this election was a transfer, or
-     * the winner and its voters had last heard from a leader other than the winner of
-     * {@code earlier}.
+     * Returns whether a leader whose election no journal shows must have led between the election
+     * {@code earlier} and this one. Two conditions must hold. At least one term must lie between
+     * the two elections. And there must be a sign of a different leader shortly before this
+     * election: either this election was a transfer of leadership, or its winner or voters had
+     * recently heard from a leader, and none of them names the winner of {@code earlier}.
      */
     boolean skipsLeaderSince(WonElection earlier) {
         return term() > earlier.term() + 1
@@ -103,8 +106,8 @@ record WonElection(
     }
 
     /**
-     * Returns what the winner and the nodes that voted for it had last heard from a leader, as far
-     * as the journals record it. The winner's contacts come first.
+     * Returns the last contact with a leader that the winner and each node that voted for it had
+     * before this election, as far as the journals record that. The winner's contacts come first.
      */
     List<Contact> contacts() {
         NodeEvent result = events.result();
@@ -122,13 +125,14 @@ record WonElection(
     }
 
     /**
-     * Returns how long the cluster had no leader before this election, or null if unknown. That is
-     * the time from the last moment at which the winner or one of its voters heard from a leader
-     * until the victory. After a transfer, it is just the length of the campaign.
+     * Returns how many ms the cluster had no leader before this election, or null if unknown. The
+     * time runs from the last moment at which the winner or a node that voted for it heard from a
+     * leader, until the victory. After a transfer of leadership, it is just the length of the
+     * campaign.
      *
-     * <p>A silence of {@link Outage#SHORTEST_MS} or more is not used, because it may overstate the
-     * time without a leader: another voter may have heard from the leader later, and then forgotten
-     * that in a restart.
+     * <p>A time of {@link Outage#SHORTEST_MS} or more that is calculated in this way counts as
+     * unknown, because it may be too long. Another voter may have heard from the leader later, and
+     * then forgotten that contact in a restart.
      */
     @Nullable
     Long waitedMs() {
@@ -136,7 +140,8 @@ record WonElection(
     }
 
     /**
-     * Works like {@link #waitedMs()}, but uses only the contacts that pass the test {@code counts}.
+     * Returns the same as {@link #waitedMs()}, but considers only those last contacts with a leader
+     * for which {@code counts} returns true.
      */
     @Nullable
     Long waitedMs(Predicate<Contact> counts) {
@@ -155,13 +160,13 @@ record WonElection(
     }
 
     /**
-     * Returns the nodes that refused to vote for the leader.
+     * Returns the nodes that refused to vote for the winner, each with its reason.
      *
-     * <p>For each node, this method uses the vote event, or else the last pre-vote event. It
-     * ignores a pre-vote that was refused for a stale term, because that request came too late to
-     * matter. If a node has neither a vote event nor a pre-vote event, the method uses the leader's
-     * own report of the election. The report lists each refusal as a node id and a reason, such as
-     * {@code n4 log_behind}.
+     * <p>A node's answer is taken from its recorded vote, or else from its last recorded pre-vote.
+     * A pre-vote that was refused for a stale term is ignored, because that request arrived too
+     * late to matter. If the journals have neither a vote nor a pre-vote of a node, the answer is
+     * taken from the winner's report of the election. The report lists each refusal as a node id
+     * and a reason, such as {@code n4 log_behind}.
      */
     List<Refusal> refusals() {
         Map<String, NodeEvent> last = new LinkedHashMap<>();

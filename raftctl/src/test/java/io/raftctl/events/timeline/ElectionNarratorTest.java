@@ -36,7 +36,10 @@ class ElectionNarratorTest {
                 refusal);
     }
 
-    /** Returns the story after the first election. */
+    /**
+     * Returns the lines that the narrator prints, without the passage for the cluster's first
+     * election. {@code running} lists the nodes whose processes are known to be running.
+     */
     private List<String> story(String... running) {
         return new ElectionNarrator()
                 .next(EventOrder.ordered(journals.all()), List.of(running)::contains).stream()

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests what is told when a leader comes back that the others have replaced. */
+/**
+ * Tests the description of the end of a network partition, in which a leader returns after the
+ * other nodes have replaced it.
+ */
 class HealedSplitTest {
     private final JournalFixture journals = new JournalFixture()
             .firstTerm()

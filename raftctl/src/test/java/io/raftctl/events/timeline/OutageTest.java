@@ -10,7 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the stories of outages. Without {@code quorum_changed}, a journal is like one of 1.0.0. */
+/**
+ * Tests how outages (times without commits) are found in the nodes' recorded events, and how they
+ * are described. A test that adds no {@code quorum_changed} event imitates nodes of release 1.0.0,
+ * which do not record that event.
+ */
 class OutageTest {
     private final JournalFixture journals = new JournalFixture().firstTerm().pause(600_000);
 
