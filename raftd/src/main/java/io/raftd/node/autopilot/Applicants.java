@@ -32,12 +32,14 @@ final class Applicants {
     }
 
     /**
-     * Updates each applicant's rival and timers for one tick of {@link Discovery#TICK_MS}. A
-     * process counts as running if it has recently sent an application, or if any member is
-     * connected to it.
+     * Advances time by {@link Discovery#TICK_MS}: forgets the applicants that have stopped
+     * applying, and updates each remaining applicant's rival and timers. A process can be a rival
+     * if it has recently sent an application, or if this node or one of its peers is connected to
+     * it. A process that was removed from the cluster is never a rival.
      *
      * @param own this node and the peers that it is connected to
-     * @param fit tests whether this node is the leader and the given member keeps up with it
+     * @param members the current Raft configuration
+     * @param fit tests whether this node is the leader and the given member keeps up with its log
      */
     void tick(List<Member> own, Configuration members, Predicate<ReplicaId> fit) {
         applications.tick();

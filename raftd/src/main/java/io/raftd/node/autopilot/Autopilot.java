@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 
 /**
  * Changes the cluster's members without an operator. A node that wants to be admitted, has moved to
- * another address or has damaged files is an <i>applicant</i>: it keeps sending an
- * {@link Application} to the members.
+ * another address or has damaged files is an <i>applicant</i>: it keeps sending the members a
+ * request, called an {@link Application}.
  *
  * <p>Every member runs this class. It answers each application with a {@link Referral}, which lists
- * the addresses of the cluster, and it connects to peers that have moved. On the leader, it also
- * asks the {@link Rules} for each applicant's next step, and submits the resulting membership
- * changes one at a time.
+ * the addresses of the cluster's nodes. It also connects to the new address of each peer that has
+ * moved. On the leader, it asks the {@link Rules} what to do next for each applicant, and submits
+ * the resulting membership changes one at a time.
  */
 public final class Autopilot {
     private final UUID cluster;
@@ -46,16 +46,17 @@ public final class Autopilot {
     private final Applicants applicants = new Applicants();
 
     /**
-     * The peers that have moved, and to which this node therefore connects at another address than
-     * the configuration has.
+     * The peers that have moved, each with its new address, to which this node has redirected its
+     * connection. The Raft configuration may still have their old addresses. The set keeps one move
+     * from being recorded as an event twice.
      */
     private final Set<Member> followed = new LinkedHashSet<>();
 
     /**
-     * The members with damaged files that this leader permits to set those files aside and fetch
-     * the data again. The leader first commits a configuration that raises the member's count of
-     * repairs, and only then gives the permission. That commit proves that the cluster works
-     * without the member.
+     * The members with damaged files that this leader has permitted to rebuild, that is, to set
+     * those files aside and fetch the data again. Before it gives the permission, the leader
+     * commits a configuration entry that counts the repair. The damaged member cannot take part in
+     * that commit, so the commit proves that the cluster works without it.
      */
     private final Set<ReplicaId> mayRebuild = new HashSet<>();
 
@@ -64,8 +65,10 @@ public final class Autopilot {
     private boolean submitting;
 
     /**
-     * Creates the autopilot of a member. If {@code on} is false, the member still answers
-     * applications, so that applicants can find the leader, but it does nothing else for them.
+     * Creates the autopilot of the local member.
+     *
+     * @param on whether the autopilot is enabled. If it is not, the member still answers
+     *     applications, so that applicants can find the leader, but does nothing else for them.
      */
     public Autopilot(
             boolean on,
@@ -110,8 +113,8 @@ public final class Autopilot {
     }
 
     /**
-     * Returns the next step for each applicant as decided in the last {@link #tick}, or an empty
-     * list if this node is not the leader.
+     * Returns what this leader is doing or waiting to do for each applicant, as last decided in
+     * {@link #tick}. Returns an empty list if this node is not the leader.
      */
     public List<Task> tasks() {
         return leads() ? tasks : List.of();
@@ -161,9 +164,10 @@ public final class Autopilot {
     }
 
     /**
-     * Does the periodic work: sends this node's own application if it needs to, updates what is
-     * known of the applicants, and on the leader starts the next membership change. It is called
-     * twice a second, and only if the autopilot is on.
+     * Does the periodic work. It sends this node's own application if necessary, updates what is
+     * known about the applicants, and connects to peers that have moved. On the leader, it also
+     * starts the next membership change. It is called twice a second, and only if the autopilot is
+     * enabled.
      */
     public void tick(Discovery discovery) {
         List<Member> connected = new ArrayList<>(transport.connections());
@@ -172,8 +176,9 @@ public final class Autopilot {
         applicants.tick(
                 connected, raft.configuration(), replica -> leads() && leadership.isFit(replica));
         follow();
-        // The permission to rebuild ends when this node stops leading, when the member connects
-        // again with its new log, or when the member stops sending applications.
+        // Withdraw a member's permission to rebuild its damaged files when this node stops leading,
+        // when the member has connected again with its new log, or when the member has stopped
+        // sending applications.
         mayRebuild.removeIf(replica -> !leads()
                 || connected.stream().anyMatch(m -> m.replica().equals(replica))
                 || applicants.all().stream().noneMatch(a -> a.node().replica().equals(replica)));
@@ -196,9 +201,9 @@ public final class Autopilot {
             applicants.add(own);
         }
         if (leads()) {
-            // Send this node's application to the members that are not connected. A node with
-            // damaged files, or an initial member whose disk was wiped, may know no address of the
-            // cluster, and learns one from this message.
+            // The leader sends an application to the members that are not connected, merely to tell
+            // them its address. A node with damaged files, or a founding member whose disk was
+            // wiped, may know no address of the cluster at which to apply.
             discovery.send(
                     own,
                     c.members().stream()
@@ -219,10 +224,13 @@ public final class Autopilot {
     }
 
     /**
-     * Connects to the new address of each member whose application gives another address than the
-     * configuration has. It does so once no other process with that member's node id has been seen
-     * for {@link Rules#SILENCE_MS}. Every member does this by itself, so that a cluster whose nodes
-     * have all moved can elect a leader, which then stores the new addresses.
+     * Redirects this node's connections to members that have moved. A member has moved if its
+     * application gives a different address from the one in the Raft configuration. The connection
+     * is redirected once the member has confirmed that this node's messages reach it, and no other
+     * process with its node id has been seen for {@link Rules#SILENCE_MS}.
+     *
+     * <p>Every member does this without waiting for a leader. So a cluster whose nodes have all
+     * moved can still elect a leader, which then stores the new addresses in the configuration.
      */
     private void follow() {
         Set<Member> moved = new LinkedHashSet<>();

@@ -18,14 +18,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members of a node's cluster, and sends them the node's {@link Application}, in which it
- * asks the leader to change its membership without an operator, for example to admit it. A member
- * answers with a {@link Referral}, which lists further addresses and says what has become of the
- * application.
+ * Finds the members of the local node's cluster, and sends them the node's {@link Application}. An
+ * application asks the leader to change the node's membership without an operator, for example to
+ * admit the node. A member answers with a {@link Referral}, which lists further addresses of the
+ * cluster and says what the leader is doing about the application.
  *
- * <p>The search starts from the addresses on the command line. It adds the addresses that referrals
- * list, and those of members that send their own applications to this node. Learned addresses and
- * referrals are forgotten after a few seconds unless they are repeated.
+ * <p>The search starts from the addresses on the command line (the "seeds"). It adds the addresses
+ * that referrals list, and those of members that send their own applications to this node. A
+ * learned address or a referral is forgotten after a few seconds unless it is received again.
  */
 public final class Discovery {
     static final long TICK_MS = 500;
@@ -72,9 +72,12 @@ public final class Discovery {
     }
 
     /**
-     * Returns true at most once per {@link #TICK_MS}, and then also forgets the learned addresses
-     * and referrals that have not been repeated for a few seconds. On true, the caller should send
-     * its applications again if it still needs help. {@code now} is in ns.
+     * Returns whether the next tick is due, which happens at most once per {@link #TICK_MS}. If it
+     * is due, this method also forgets the learned addresses and referrals that have not been
+     * received again for a few seconds. The caller should then repeat its application, if it still
+     * needs a change of membership.
+     *
+     * @param now the current time in ns
      */
     public boolean tick(long now) {
         if (now - tickAt < 0) {
@@ -90,7 +93,10 @@ public final class Discovery {
         return tickAt;
     }
 
-    /** Sends an application to every address that this node knows, and to {@code more}. */
+    /**
+     * Sends this node's application to the addresses from the command line, to those that it has
+     * learned since, and to those in {@code more}.
+     */
     public void sendApplications(@Nullable UUID cluster, Condition condition, List<String> more) {
         Set<String> addresses = new LinkedHashSet<>(learned.values());
         addresses.addAll(more);
@@ -133,8 +139,10 @@ public final class Discovery {
     }
 
     /**
-     * Returns a message for the operator about the state of this node's application, preferably the
-     * leader's. Returns null if no member has sent one.
+     * Returns a message for the operator that says what is happening with this node's application.
+     * It is taken from the members' referrals, preferably the leader's, and is null if no referral
+     * has a message. If members of several clusters answer, the message reports that conflict
+     * instead.
      */
     public @Nullable Advice status() {
         if (clusters().size() > 1) {

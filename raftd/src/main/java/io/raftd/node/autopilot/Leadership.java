@@ -33,9 +33,10 @@ public interface Leadership {
     Capacity capacity();
 
     /**
-     * Returns the highest feature level (version of the data formats and commands) that the
-     * autopilot may use: the cluster's current level, or a higher one that the leader may raise it
-     * to without an operator.
+     * Returns the highest feature level that the autopilot may use. A feature level is a version of
+     * the data formats and commands that all members must understand. The result is the cluster's
+     * current level, or a higher one if the leader may raise the level that far without an
+     * operator.
      */
     int usableLevel();
 
@@ -46,8 +47,9 @@ public interface Leadership {
     Objection check(MembershipChange change);
 
     /**
-     * Submits a change in the same way as an operator's request without {@code --force}. The change
-     * is refused if the configuration is no longer the one that was current at this call.
+     * Submits a membership change, with the same safety checks as for an operator's request that
+     * does not use {@code --force}. The change is refused if the Raft configuration changes between
+     * this call and the moment at which the request is processed.
      */
     void submit(MembershipChange change, Reply<MembershipOutcome> reply);
 }

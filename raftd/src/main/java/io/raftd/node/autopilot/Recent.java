@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A map that forgets an entry once {@link #tick} has been called more than {@link #TICKS} times
- * since the entry was last put, which takes about three seconds at the usual two ticks a second. It
- * keeps the order in which the keys first arrived, and ignores new keys while it is full.
+ * A map whose entries expire unless they are put again. An entry is removed once {@link #tick} has
+ * been called more than {@link #TICKS} times since the entry was last put. At the usual two ticks a
+ * second, that takes about three seconds. The map keeps its keys in the order in which they first
+ * arrived, and ignores new keys while it has {@link #MAX_ENTRIES} entries.
  */
 final class Recent<K, V> {
     private static final int TICKS = 6;

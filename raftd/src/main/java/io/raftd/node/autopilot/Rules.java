@@ -29,14 +29,18 @@ import org.jspecify.annotations.Nullable;
  * member that is merely down sends no application, so these rules never remove a member just
  * because it is down.
  *
- * <p>A <i>rival</i> is another running process with the applicant's node id. The methods that test
- * one precondition return null if it holds, and otherwise a task that says why the step must wait.
+ * <p>A <i>rival</i> is another running process with the applicant's node id. A {@link Task}
+ * describes the leader's next step for one applicant. Each method that tests a precondition of a
+ * step returns null if the precondition holds. Otherwise it returns a copy of the task that says
+ * why the step cannot be taken yet.
  *
  * @param configuration a committed configuration that is not joint
  * @param nowMs the time on the replicated clock that all members share (the cluster time)
+ * @param capacity the size of the cluster's data and its limit, which decide whether a new node has
+ *     enough memory to be admitted
  * @param connected the leader and the peers that it is connected to
- * @param claimed whether another cluster counts the leader as its member, or the leader is a copy
- *     of a node that runs elsewhere
+ * @param claimed whether another cluster counts the leader as its member, or the leader runs on a
+ *     copy of the data directory of a node that runs elsewhere
  */
 record Rules(
         ReplicaId leader,
@@ -46,8 +50,8 @@ record Rules(
         List<Member> connected,
         boolean claimed) {
     /**
-     * Before an applicant takes over a member's place or changes its address, no rival may have
-     * been seen for this long.
+     * How long no other process with an applicant's node id must have been seen before the
+     * applicant may replace the member with that id, or change that member's address.
      */
     static final long SILENCE_MS = 10_000;
 
@@ -67,16 +71,17 @@ record Rules(
                     ? admit(applicant)
                     : null;
         }
-        // A member may give another address in its application, although it has a leader and still
-        // answers at the address in the configuration. It has not moved then, but merely has two
-        // addresses.
+        // A member's application may give a different address from the configuration, although the
+        // member has a leader and still answers at its configured address. The member then shows up
+        // as its own rival. It has not moved, but merely has two addresses.
         boolean hasAlias = condition == Condition.LED && member.equals(applicant.rival());
         if (!member.equals(applicant.node()) && !hasAlias) {
             return move(applicant, member);
         }
         if (condition == Condition.DAMAGED) {
-            // If the member is connected again, it has been repaired. Its last application is
-            // remembered for a few more seconds, and must not start a second repair.
+            // If the member is connected to the leader again, it has already been repaired. Its
+            // last application, which still says DAMAGED, is remembered for a few more seconds and
+            // must not start a second repair.
             return connected.contains(member) ? null : rebuild(applicant);
         }
         return group().staging().contains(member.replica()) ? promote(applicant) : null;
@@ -175,10 +180,11 @@ record Rules(
     }
 
     /**
-     * Keeps a second cluster from growing by accident. If an initial member loses its disk and
-     * restarts, it may create a new cluster of one, while its old cluster still exists. So a leader
-     * admits nobody while another cluster claims it as a member. A leader that is the only member
-     * also waits for {@link #SILENCE_MS}, to give the old cluster time to contact it.
+     * Tests the precondition that admitting a node would not enlarge a cluster that was founded by
+     * accident. If a founding member loses its disk and restarts, it may found a new cluster of
+     * one, while its old cluster still exists. So a leader admits nobody while another cluster
+     * counts it as a member. A leader that is the only member also makes each applicant wait for
+     * {@link #SILENCE_MS}, which gives any old cluster time to contact the leader.
      */
     private @Nullable Task secondCluster(Task task, Applicant applicant) {
         if (claimed) {
@@ -224,9 +230,10 @@ record Rules(
     }
 
     /**
-     * Blocks the task until the applicant confirms that it has received an answer from the leader,
-     * which proves that the applicant's address works. If the applicant is the leader itself, no
-     * proof is needed: it could not lead if its followers' replies did not reach it.
+     * Tests the precondition that the leader's messages reach the applicant at the address that it
+     * gives. The proof is that the application lists the leader among the members whose answers
+     * have arrived. If the applicant is the leader itself, no proof is needed, because it could not
+     * lead if its followers' replies did not reach it.
      */
     private @Nullable Task unreached(Task task, Applicant applicant) {
         return applicant.node().replica().equals(leader)

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * be taken now. The autopilot is the feature with which the leader changes the members without an
  * operator.
  *
- * @param reason why the leader takes the step, or why it does not yet. The text contains no
- *     countdown, so it stays the same while the task waits.
+ * @param reason why the leader takes the step, or why it does not yet. The text does not include
+ *     the time left, so it stays the same while the task waits.
  * @param waitMs the time left until a required waiting period ends, or 0 if there is none
  * @param change the membership change that the leader submits, or null unless the state is ACTING
  */

@@ -124,7 +124,11 @@ class RivalsTest {
         assertThat(tick(COPY, Condition.LED, Sign.OWN_CONNECTION)).isNull();
     }
 
-    /** Lets the old process answer for a minute and then fall silent. Returns the first change. */
+    /**
+     * Lets {@code node} apply to the leader while an older process with the same id still answers,
+     * and checks that the autopilot waits. After a minute the older process falls silent. Returns
+     * the membership change that the autopilot then proposes.
+     */
     private @Nullable MembershipChange takesOver(Member node, Condition condition, Sign sign) {
         for (int i = 0; i < 6 * SILENCE_TICKS; i++) {
             Task task = requireNonNull(tick(node, condition, sign));
