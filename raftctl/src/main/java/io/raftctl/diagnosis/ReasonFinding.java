@@ -92,8 +92,8 @@ final class ReasonFinding {
     /**
      * Returns a finding that has the reason's sentence as its message, and the given steps as its
      * advice. Every finding also suggests a single command for scripts ({@link Finding#next}). This
-     * method takes the first command among the steps. If the steps have no command, it takes {@code
-     * raftctl wait caught-up=ID} for the reason's node.
+     * method takes the first command among the steps. If the steps have no command, it takes
+     * {@code raftctl wait caught-up=ID} for the reason's node.
      */
     private Finding advising(List<Step> steps) {
         List<String> first = Steps.firstCommand(steps);
