@@ -116,6 +116,7 @@
                 <include>io/raftd/client/**/*.java</include>
                 <include>io/raftd/protocol/*.java</include>
                 <include>io/raftd/tls/*.java</include>
+                <include>io/raftd/text/*.java</include>
               </sourceFileIncludes>
               <doclint>all,-missing</doclint>
               <detectJavaApiLink>false</detectJavaApiLink>
