@@ -187,7 +187,7 @@ class KeyTreeTest {
 
     /** Counts the pages that have room for another kilobyte after their last value. */
     private static long roomyPages(KeyTree tree) {
-        Map<byte[], Integer> unused = new IdentityHashMap<>();
+        IdentityHashMap<byte[], Integer> unused = new IdentityHashMap<>();
         for (TreeCursor at = tree.cursor(); at.isValid(); at.next()) {
             PackedCell cell = at.cell();
             unused.put(cell.bytes(), cell.bytes().length - cell.at() - cell.valueLength());
