@@ -18,8 +18,9 @@ public final class Judgements {
     /** Returns the shares of this run. A check that has had no case has none. */
     public JudgedShares shares() {
         Map<Check, JudgedShares.Share> shares = new EnumMap<>(Check.class);
-        judgedCases.forEach((check, judged) ->
-                shares.put(check, new JudgedShares.Share((double) judged / cases.get(check), 1)));
+        cases.forEach((check, all) -> shares.put(
+                check,
+                new JudgedShares.Share((double) judgedCases.getOrDefault(check, 0) / all, 1)));
         return new JudgedShares(shares);
     }
 }
