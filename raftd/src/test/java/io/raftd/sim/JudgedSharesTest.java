@@ -7,6 +7,7 @@ import io.raftd.sim.JudgedShares.Share;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class JudgedSharesTest {
     private static final Check CHECK = Check.EXIT_CODE;
@@ -17,6 +18,20 @@ class JudgedSharesTest {
             run.judges(check, i < judged);
         }
         return run.shares();
+    }
+
+    private static Share share(double sum, long runs) {
+        return new Share(sum, runs, Math.round(sum), runs);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void checkThatExcusesAllFailsEvenAShortSeries(Check check) {
+        JudgedShares series = run(check, 0, 10).plus(run(check, 0, 10));
+        for (int i = 0; i < 18; i++) {
+            series = series.plus(new Judgements().shares());
+        }
+        assertThatThrownBy(series::checkFloors).hasMessageContaining(check.name());
     }
 
     @Test
@@ -46,9 +61,9 @@ class JudgedSharesTest {
     @ParameterizedTest
     @CsvSource({"20, 0.52, 0.53", "300, 0.81, 0.82", "5000, 0.88, 0.89"})
     void longerSeriesMustComeCloserToTheFloor(int runs, double fails, double passes) {
-        assertThat(new Share(fails * runs, runs).isClearlyBelow(0.9)).isTrue();
-        assertThat(new Share(passes * runs, runs).isClearlyBelow(0.9)).isFalse();
-        assertThat(new Share(runs, runs).isClearlyBelow(0.9)).isFalse();
+        assertThat(share(fails * runs, runs).isClearlyBelow(0.9)).isTrue();
+        assertThat(share(passes * runs, runs).isClearlyBelow(0.9)).isFalse();
+        assertThat(share(runs, runs).isClearlyBelow(0.9)).isFalse();
     }
 
     /** Chance is strongest if a run judges all of its cases or none, so the sum is binomial. */
@@ -58,7 +73,7 @@ class JudgedSharesTest {
         double failing = 0;
         double logProbability = runs * Math.log(1 - floor);
         for (int judged = 0; judged <= runs; judged++) {
-            if (new Share(judged, runs).isClearlyBelow(floor)) {
+            if (share(judged, runs).isClearlyBelow(floor)) {
                 failing += Math.exp(logProbability);
             }
             logProbability += Math.log((runs - judged) * floor / ((judged + 1) * (1 - floor)));

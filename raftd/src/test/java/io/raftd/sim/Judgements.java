@@ -18,9 +18,10 @@ public final class Judgements {
     /** Returns the shares of this run. A check that has had no case has none. */
     public JudgedShares shares() {
         Map<Check, JudgedShares.Share> shares = new EnumMap<>(Check.class);
-        cases.forEach((check, all) -> shares.put(
-                check,
-                new JudgedShares.Share((double) judgedCases.getOrDefault(check, 0) / all, 1)));
-        return new JudgedShares(shares);
+        cases.forEach((check, all) -> {
+            int judged = judgedCases.getOrDefault(check, 0);
+            shares.put(check, new JudgedShares.Share((double) judged / all, 1, judged, all));
+        });
+        return new JudgedShares(shares, 1);
     }
 }
