@@ -73,7 +73,7 @@ final class PrefixRestore {
     }
 
     void run(boolean dryRun) {
-        Comparison plan = new Comparison(changes -> {}).run();
+        Comparison plan = new Comparison(changes -> {}).run(false);
         if (plan.changes() == 0) {
             plan.leftOut().forEach(globals::warn);
             globals.output().print("unchanged", json -> json(json, plan, dryRun));
@@ -130,7 +130,7 @@ final class PrefixRestore {
                                     "Restoring key " + changesWritten + " of " + plan.changes());
                         }
                     })
-                    .run();
+                    .run(plan.isAtomic());
         } catch (CodedException e) {
             if (writes == 0) {
                 throw e;
@@ -213,7 +213,10 @@ final class PrefixRestore {
             batches = new WriteBatches<>(client, write -> write, to);
         }
 
-        Comparison run() {
+        /**
+         * {@code atomic} says whether the operator was promised one write, which is never split.
+         */
+        Comparison run(boolean atomic) {
             source.forEachBatch(
                     saved -> {
                         for (RestoreStep.Pair pair : saved) {
@@ -226,7 +229,11 @@ final class PrefixRestore {
                     },
                     this::skip);
             merge.end();
-            batches.flushAtomicallyIfAlone();
+            if (atomic) {
+                batches.flushAtomicallyIfAlone();
+            } else {
+                batches.flush();
+            }
             return this;
         }
 

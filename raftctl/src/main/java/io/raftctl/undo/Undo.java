@@ -146,6 +146,8 @@ final class Undo {
             batches.add(reversal, reversal.key(), reversal.value());
         }
         batches.flushAtomicallyIfAlone();
+        // If a node has refused corrections as too large, halving the batch has not sent them.
+        sendCorrections();
     }
 
     private void send(List<Reversal> batch) {
@@ -174,15 +176,19 @@ final class Undo {
         }
         changes.catchUp();
         sent.clear();
-        if (!corrections.isEmpty()) {
-            Failure.check(store.attempt(WideTxn.of(corrections)));
-            corrections.clear();
-        }
+        sendCorrections();
         // A key that has just expired needs another condition.
         send(IntStream.range(0, due.size())
                 .filter(i -> !due.get(i).isDone() && !due.get(i).write().equals(ops.get(i)))
                 .mapToObj(due::get)
                 .toList());
+    }
+
+    private void sendCorrections() {
+        if (!corrections.isEmpty()) {
+            Failure.check(store.attempt(WideTxn.of(corrections)));
+            corrections.clear();
+        }
     }
 
     private void observe(KeyChange change) {
