@@ -176,8 +176,13 @@ final class RequestPipeline {
             call.attempts.add(new Attempt(to, endOffset, now));
             call.sent = true;
         } else {
-            Response tooLarge = WireAdvice.response(Advice.of(
-                            "key and value are larger than " + Phrases.size(to.maxRequest())))
+            String limit = Phrases.size(to.maxRequest());
+            Advice why = request.hasTxn()
+                    ? Advice.of(
+                            "the transaction is larger than " + limit,
+                            "split it, or restart the nodes with a larger --max-request")
+                    : Advice.of("key and value are larger than " + limit);
+            Response tooLarge = WireAdvice.response(why)
                     .setCode(ErrorCode.TOO_LARGE.number())
                     .build();
             call.driver.answered(to.endpoint, tooLarge, Frame.EMPTY, now);

@@ -411,6 +411,22 @@ class ClusterClientTest {
     }
 
     @Test
+    void oversizedTransactionIsNotBlamedOnOneValue() {
+        n1.welcome(welcome(n1).setMaxRequestBytes(1000));
+        Request.Builder request = Request.newBuilder();
+        for (int i = 0; i < 200; i++) {
+            request.getTxnBuilder()
+                    .addThenBuilder()
+                    .getPutBuilder()
+                    .setKey(KEY)
+                    .setValue(ByteString.copyFrom(new byte[900]));
+        }
+        Outcome outcome = client(LONG, n1.endpoint()).call(request.build(), ByteString.EMPTY);
+        assertThat(outcome.code()).isEqualTo(ErrorCode.TOO_LARGE);
+        assertThat(outcome.message()).startsWith("the transaction is larger than 1000 B; next: ");
+    }
+
+    @Test
     void anExpiredSessionIsReplacedByANewOne() {
         n1.script((request, body, exchange) -> {
             if (n1.requests.size() == 2) {
