@@ -14,10 +14,10 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.raft.Settings;
 import io.raftd.server.RequestLimits;
+import io.raftd.server.housekeeping.SelfReport;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.archive.Retention;
 import io.raftd.text.Advice;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -47,8 +47,7 @@ final class AssemblySettings {
                 UUID::randomUUID);
     }
 
-    static NodeSetup setup(
-            DaemonConfig config, boolean member, String version, List<String> description) {
+    static NodeSetup setup(DaemonConfig config, boolean member, String version, SelfReport self) {
         return new NodeSetup(
                 options(config, member),
                 config.leaderPriority(),
@@ -57,7 +56,7 @@ final class AssemblySettings {
                 OpenFiles.shared().clients(),
                 config.timing().slowWrite(),
                 config.housekeeping(),
-                description,
+                self,
                 MemoryWarnings.of(config));
     }
 

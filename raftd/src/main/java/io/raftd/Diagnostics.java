@@ -7,6 +7,7 @@ import io.raftd.host.Detachment;
 import io.raftd.host.LogPathProblem;
 import io.raftd.logging.LogFile;
 import io.raftd.logging.LogWriter;
+import io.raftd.logging.MessageBuffer;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.text.Advice;
 import java.io.FileDescriptor;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Decides where a node's diagnostic messages go. Without a log file, that is stderr. With one,
@@ -80,6 +82,21 @@ final class Diagnostics {
             flush();
             Detachment.complete(file);
         }
+    }
+
+    void setLevel(Level level) {
+        writer.setLevel(level);
+    }
+
+    /** Returns the newest messages, which stay in memory wherever else they go. */
+    MessageBuffer buffer() {
+        return writer.buffer();
+    }
+
+    /** Returns the log file, or null if the messages go to stderr. */
+    @Nullable
+    Path file() {
+        return file;
     }
 
     /** Waits briefly until the queued messages are written. */

@@ -6,6 +6,7 @@ import io.netty.util.concurrent.Ticker;
 import io.raftd.assembly.NodeSetup;
 import io.raftd.assembly.StoredData;
 import io.raftd.config.DaemonConfig;
+import io.raftd.config.EffectiveSettings;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.Setting;
@@ -21,7 +22,6 @@ import io.raftd.host.RunState;
 import io.raftd.host.RunState.Phase;
 import io.raftd.host.StartCommand;
 import io.raftd.logging.DaemonThreads;
-import io.raftd.logging.LogWriter;
 import io.raftd.logging.SystemdJournal;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
@@ -34,7 +34,9 @@ import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.security.NodeTls;
+import io.raftd.server.housekeeping.SelfReport;
 import io.raftd.signals.Signals;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
@@ -101,6 +103,9 @@ final class Service {
      */
     private volatile boolean reloadRequested;
 
+    /** The settings that are in force, which a reload can change. */
+    private volatile List<SettingInfo> inForce;
+
     private final Object noting = new Object();
     private @Nullable RunState state;
     private final MarkerFile pid;
@@ -129,6 +134,11 @@ final class Service {
         this.pid = new MarkerFile(Setting.PID_FILE, config.markers().pidFile());
         this.ready = new MarkerFile(Setting.READY_FILE, config.markers().readyFile());
         monitors.add(pages);
+        inForce = describe(options);
+    }
+
+    private List<SettingInfo> describe(SettingValues values) {
+        return new EffectiveSettings(values, config, diagnostics.file()).list();
     }
 
     /**
@@ -291,7 +301,10 @@ final class Service {
             throws InterruptedException, ExecutionException {
         EventLoop loop = sockets.loop();
         NodeSetup setup = AssemblySettings.setup(
-                config, found.opened().recovered().isMember(), version, options.describe());
+                config,
+                found.opened().recovered().isMember(),
+                version,
+                new SelfReport(() -> inForce, diagnostics.buffer()::read));
         Daemon made = loop.submit(() -> new Daemon(
                         config,
                         found,
@@ -486,7 +499,8 @@ final class Service {
             if (running != null) {
                 running.prioritize(priority);
             }
-            LogWriter.setLevel(level);
+            diagnostics.setLevel(level);
+            inForce = describe(options.reloadedFrom(current));
             log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
             checkChanges(current, tls == null ? "" : tls.status().getProblem());
         } catch (ExitException e) {

@@ -79,11 +79,7 @@ public final class NodeAssembly {
         grace = new UpgradeGrace(stored.files(), recovered.isMember(), this::writeLater);
         memberLimits = new MemberLimitsFile(stored.files(), this::writeLater);
         housekeeping = new Housekeeping(
-                setup.housekeeping(),
-                setup.description(),
-                background,
-                this::writeLater,
-                host::execute);
+                setup.housekeeping(), setup.self(), background, this::writeLater, host::execute);
         tracer = new WriteTracer(
                 recovered.self(),
                 host::nanoTime,

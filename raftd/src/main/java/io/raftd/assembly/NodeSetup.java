@@ -4,6 +4,7 @@ import io.raftd.node.NodeOptions;
 import io.raftd.protocol.wire.Status;
 import io.raftd.server.RequestLimits;
 import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.server.housekeeping.SelfReport;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.List;
  * The settings of a {@link NodeAssembly}.
  *
  * @param slowWrite the duration above which a write counts as slow
- * @param description the settings as lines of text, for a support bundle
  */
 public record NodeSetup(
         NodeOptions options,
@@ -22,5 +22,5 @@ public record NodeSetup(
         int maxClients,
         Duration slowWrite,
         Housekeeping.Options housekeeping,
-        List<String> description,
+        SelfReport self,
         List<Status.Warning> memoryWarnings) {}

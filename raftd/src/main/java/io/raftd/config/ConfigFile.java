@@ -3,6 +3,7 @@ package io.raftd.config;
 import io.raftd.config.SettingValues.Given;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
+import io.raftd.protocol.wire.SettingInfo.Source;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.CertificateRule;
 import io.raftd.text.InvalidInputException;
@@ -101,7 +102,7 @@ public final class ConfigFile {
                     default -> {
                         Setting setting = setting(key, value, line);
                         settings.put(
-                                setting, new Given(text(setting, value, line), where + ": " + key));
+                                setting, new Given(text(setting, value, line), Source.FILE, where));
                     }
                 }
             } catch (InvalidInputException e) {

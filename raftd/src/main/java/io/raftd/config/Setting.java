@@ -1,5 +1,6 @@
 package io.raftd.config;
 
+import io.raftd.protocol.wire.SettingInfo.Agreement;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Spelling;
 import java.util.Locale;
@@ -277,6 +278,31 @@ public enum Setting {
         this.min = min;
         this.max = max;
         this.description = description;
+    }
+
+    /** Returns whether all members of a cluster need the same value. raftctl compares them. */
+    Agreement agreement() {
+        return switch (this) {
+            // Otherwise the same write succeeds or fails, depending on the node that gets it.
+            case MAX_REQUEST, MAX_TXN_OPS -> Agreement.MUST;
+            // Otherwise the cluster behaves differently from node to node, or from leader to
+            // leader. The timers cannot be a MUST, because changing them takes one node at a time.
+            case ELECTION_TIMEOUT,
+                    HEARTBEAT,
+                    HISTORY,
+                    AUTOPILOT,
+                    ETCD,
+                    CLIENT_CERTS,
+                    TOKEN_TTL,
+                    TLS_MIN_VERSION,
+                    ENFORCE_CA_CONSTRAINTS -> Agreement.SHOULD;
+            default -> Agreement.OWN;
+        };
+    }
+
+    /** Returns whether a running node takes over a new value on SIGHUP. */
+    boolean reloads() {
+        return this == LOG_LEVEL || this == LEADER_PRIORITY;
     }
 
     /** Returns the key in the configuration file. */

@@ -1,5 +1,6 @@
 package io.raftd.config;
 
+import io.raftd.protocol.wire.SettingInfo.Source;
 import io.raftd.security.AccessPolicy;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
@@ -33,8 +34,12 @@ public final class SettingValues {
     private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
     private BackupTable backup = BackupTable.NONE;
 
-    /** A value, and the flag, variable or line that it came from. */
-    record Given(String value, String origin) {}
+    /**
+     * A value, and where it came from.
+     *
+     * @param place the flag, the variable, or the file and line
+     */
+    record Given(String value, Source source, String place) {}
 
     /** Merges the sources. Throws ExitException if the file is unreadable or invalid. */
     public static SettingValues of(
@@ -48,10 +53,11 @@ public final class SettingValues {
         }
         String level = environment.get(LOG_LEVEL_VARIABLE);
         if (level != null && !level.isEmpty()) {
-            options.given.put(Setting.LOG_LEVEL, new Given(level, LOG_LEVEL_VARIABLE));
+            options.given.put(
+                    Setting.LOG_LEVEL, new Given(level, Source.ENVIRONMENT, LOG_LEVEL_VARIABLE));
         }
-        flags.forEach(
-                (setting, value) -> options.given.put(setting, new Given(value, setting.flag())));
+        flags.forEach((setting, value) ->
+                options.given.put(setting, new Given(value, Source.FLAG, setting.flag())));
         for (Setting setting : Setting.values()) {
             if (setting != Setting.LOG_LEVEL && !flags.containsKey(setting)) {
                 options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
@@ -84,8 +90,7 @@ public final class SettingValues {
      */
     public List<String> needRestart(SettingValues running) {
         Stream<String> changed = Arrays.stream(Setting.values())
-                .filter(setting ->
-                        setting != Setting.LOG_LEVEL && setting != Setting.LEADER_PRIORITY)
+                .filter(setting -> !setting.reloads())
                 .filter(setting -> !Objects.equals(text(setting), running.text(setting)))
                 .map(Setting::key);
         boolean sameInterval = backupInterval().equals(running.backupInterval());
@@ -93,7 +98,23 @@ public final class SettingValues {
                 .toList();
     }
 
-    private @Nullable String text(Setting setting) {
+    /** Returns the settings that are in force once a node with these has reloaded {@code newer}. */
+    public SettingValues reloadedFrom(SettingValues newer) {
+        SettingValues merged = new SettingValues();
+        for (Setting setting : Setting.values()) {
+            Given value = (setting.reloads() ? newer : this).given(setting);
+            if (value != null) {
+                merged.given.put(setting, value);
+            }
+        }
+        merged.policy = newer.policy;
+        merged.backup = backup;
+        return merged;
+    }
+
+    /** Returns the value as it was typed, or else the default, or null if there is neither. */
+    @Nullable
+    String text(Setting setting) {
         Given value = given.get(setting);
         return value == null ? setting.fallback() : value.value;
     }
@@ -111,22 +132,14 @@ public final class SettingValues {
         return backup.interval();
     }
 
-    /**
-     * Lists the settings for a support bundle, which is an archive of diagnostic data. The list
-     * reveals no secrets, because the setting for the private key holds only a file path.
-     */
-    public List<String> describe() {
-        List<String> lines = new ArrayList<>();
-        for (Setting setting : Setting.values()) {
-            if (text(setting) != null) {
-                lines.add(
-                        setting.key() + " = " + text(setting) + (has(setting) ? "" : " (default)"));
-            }
-        }
-        backup.values().forEach((key, value) -> lines.add("backup." + key + " = " + value));
-        lines.add("roles = " + Phrases.count(policy.roles().size(), "rule"));
-        lines.add("deny = " + Phrases.count(policy.denied().size(), "rule"));
-        return lines;
+    BackupTable backup() {
+        return backup;
+    }
+
+    /** Returns the value that was given for a setting, or null if it has its default. */
+    @Nullable
+    Given given(Setting setting) {
+        return given.get(setting);
     }
 
     public boolean has(Setting setting) {
@@ -165,7 +178,9 @@ public final class SettingValues {
                     setting.flag() + " is missing",
                     "add " + setting.flag() + " " + setting.parameter() + ", or see raftd --help");
         }
-        String origin = value == null ? setting.flag() : value.origin;
+        String origin = value == null
+                ? setting.flag()
+                : value.source == Source.FILE ? value.place + ": " + setting.key() : value.place;
         try {
             return parser.apply(text);
         } catch (InvalidInputException e) {

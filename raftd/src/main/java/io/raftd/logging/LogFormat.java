@@ -34,11 +34,7 @@ public enum LogFormat {
                                     && arguments[0] instanceof Advice advice
                             ? advice.text()
                             : TerminalText.escape(event.getFormattedMessage()));
-            for (KeyValuePair pair : pairs(event)) {
-                line.append(' ').append(pair.key).append('=');
-                line.append(TerminalText.escape(String.valueOf(pair.value)));
-            }
-            line.append('\n');
+            line.append(TerminalText.escape(fields(event))).append('\n');
             IThrowableProxy thrown = event.getThrowableProxy();
             return thrown == null
                     ? line.toString()
@@ -76,9 +72,18 @@ public enum LogFormat {
         return TIME.format(Instant.ofEpochMilli(event.getTimeStamp()));
     }
 
-    private static String part(ILoggingEvent event) {
+    static String part(ILoggingEvent event) {
         String logger = event.getLoggerName();
         return logger.substring(logger.lastIndexOf('.') + 1);
+    }
+
+    /** Returns the event's fields as text, each as a space and {@code key=value}. */
+    static String fields(ILoggingEvent event) {
+        StringBuilder fields = new StringBuilder();
+        pairs(event)
+                .forEach(
+                        pair -> fields.append(' ').append(pair.key).append('=').append(pair.value));
+        return fields.toString();
     }
 
     private static List<KeyValuePair> pairs(ILoggingEvent event) {

@@ -22,6 +22,9 @@ import org.slf4j.event.Level;
  * Writes the daemon's diagnostic log on a separate thread, so that callers never wait for a
  * terminal, a pipe or a disk. Lines wait in a bounded queue. If the queue is full or a write fails,
  * lines are dropped and counted, because a closed stderr or a full disk must not stop the node.
+ *
+ * <p>All messages down to the level debug also go to a {@link MessageBuffer}, whatever the level of
+ * the log. So even a debug message is always formatted, and none may be written for each request.
  */
 public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int QUEUED = 4096;
@@ -31,7 +34,9 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private final OutputStream stderr;
     private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUED);
     private final AtomicLong dropped = new AtomicLong();
+    private final MessageBuffer buffer = new MessageBuffer();
 
+    private volatile ch.qos.logback.classic.Level threshold = ch.qos.logback.classic.Level.INFO;
     private volatile OutputStream out;
     private volatile @Nullable Thread echoed;
 
@@ -52,15 +57,21 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         writer.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(writer);
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(ch.qos.logback.classic.Level.WARN);
-        setLevel(level);
+        writer.setLevel(level);
         DaemonThreads.named("raftd-log").newThread(writer::run).start();
         return writer;
     }
 
-    /** Sets the level of the daemon's own loggers. */
-    public static void setLevel(Level level) {
+    /** Sets the level from which the daemon's own messages are written. */
+    public void setLevel(Level level) {
+        threshold = ch.qos.logback.classic.Level.convertAnSLF4JLevel(level);
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        context.getLogger(OWN).setLevel(ch.qos.logback.classic.Level.convertAnSLF4JLevel(level));
+        context.getLogger(OWN)
+                .setLevel(level == Level.TRACE ? threshold : ch.qos.logback.classic.Level.DEBUG);
+    }
+
+    public MessageBuffer buffer() {
+        return buffer;
     }
 
     /**
@@ -79,6 +90,11 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
         event.prepareForDeferredProcessing();
+        buffer.add(event);
+        if (event.getLoggerName().startsWith(OWN)
+                && !event.getLevel().isGreaterOrEqual(threshold)) {
+            return;
+        }
         OutputStream to = out;
         boolean echo = Thread.currentThread().equals(echoed)
                 && event.getLevel().isGreaterOrEqual(ch.qos.logback.classic.Level.WARN);

@@ -4,6 +4,7 @@ import io.raftd.names.EventType;
 import io.raftd.protocol.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,12 @@ public final class AuditTrail {
     static final int MAX_CONNECTS = 16;
 
     /**
-     * Repeated requests to read the Raft log are summed up over this many periods instead of one,
-     * because an open dashboard reads the log all the time.
+     * Repeated requests to read the Raft log or the node's messages are summed up over this many
+     * periods instead of one, because a dashboard or a follower of the messages reads all the time.
      */
     static final int LOG_READ_PERIODS = 60;
 
-    private static final String LOG_READ = "log read";
+    private static final Set<String> LOG_READS = Set.of("log read", "messages read");
 
     private final BiConsumer<EventType, Map<String, ?>> journal;
     private final Map<Map<String, @Nullable Object>, Long> repetitions = new LinkedHashMap<>();
@@ -74,7 +75,8 @@ public final class AuditTrail {
         event.put("action", action);
         event.put("result", result.name());
         event.put("reason", reason);
-        var counts = action.equals(LOG_READ) && result != ErrorCode.DENIED ? logReads : repetitions;
+        var counts =
+                LOG_READS.contains(action) && result != ErrorCode.DENIED ? logReads : repetitions;
         if (counts.containsKey(event)) {
             counts.merge(event, 1L, Long::sum);
             return false;

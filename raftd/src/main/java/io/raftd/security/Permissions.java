@@ -79,6 +79,7 @@ public final class Permissions {
             case LOG_READ,
                     LOG_VERIFY,
                     DIAGNOSE,
+                    MESSAGES_READ,
                     TRANSFER,
                     CHANGE_MEMBERS,
                     MEMBER_MOVED,

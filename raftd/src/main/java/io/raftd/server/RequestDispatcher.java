@@ -14,11 +14,14 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.JournalPage;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
+import io.raftd.protocol.wire.Diagnose;
 import io.raftd.protocol.wire.Diagnostics;
 import io.raftd.protocol.wire.EventsRead;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.MessagesPage;
+import io.raftd.protocol.wire.MessagesRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
@@ -199,6 +202,7 @@ public final class RequestDispatcher {
                     ARCHIVE_READ,
                     BACKUP_MADE,
                     DIAGNOSE,
+                    MESSAGES_READ,
                     SNAPSHOT_SEND,
                     EVENTS_READ,
                     TRACE_READ,
@@ -245,7 +249,8 @@ public final class RequestDispatcher {
             case ARCHIVE_READ ->
                 archive.read(arrival, request.getArchiveRead(), report.node().log());
             case BACKUP_MADE -> recordBackup(arrival);
-            case DIAGNOSE -> diagnose(arrival);
+            case DIAGNOSE -> diagnose(arrival, request.getDiagnose());
+            case MESSAGES_READ -> readMessages(arrival, request.getMessagesRead());
             case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
             case TRACE_READ -> arrival.answer(TraceRequests.read(request.getTraceRead(), report));
             case ACTIVITY_READ -> arrival.answer(activity.answer(request.getActivityRead()));
@@ -327,18 +332,29 @@ public final class RequestDispatcher {
         }
     }
 
+    /** The answer can be large, so it is built only once the client has taken the earlier ones. */
+    private void readMessages(Arrival arrival, MessagesRead wire) {
+        ClientRequest<MessagesPage> pending = new ClientRequest<>(
+                arrival,
+                Kind.LOCAL,
+                page -> ClientResponse.of(Response.newBuilder().setMessages(page)));
+        if (pending.await()) {
+            pending.serve(() -> pending.done(report.housekeeping().self().messages(wire)));
+        }
+    }
+
     private void recordBackup(Arrival arrival) {
         report.housekeeping().backups().record(System.currentTimeMillis());
         arrival.answer(ClientResponse.of(Response.newBuilder()));
     }
 
-    private void diagnose(Arrival arrival) {
+    private void diagnose(Arrival arrival, Diagnose wire) {
         ClientRequest<Diagnostics> pending = new ClientRequest<>(
                 arrival,
                 Kind.LOCAL,
                 found -> ClientResponse.of(Response.newBuilder().setDiagnostics(found)));
         if (pending.await()) {
-            report.housekeeping().diagnose(pending::done);
+            report.housekeeping().diagnose(wire, pending::done);
         }
     }
 

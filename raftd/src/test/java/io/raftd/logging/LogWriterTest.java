@@ -65,7 +65,7 @@ class LogWriterTest {
     void theLevelCanBeChanged() throws InterruptedException {
         LogWriter writer = LogWriter.install(LogFormat.TEXT, Level.WARN, out);
         log.info("not shown");
-        LogWriter.setLevel(Level.DEBUG);
+        writer.setLevel(Level.DEBUG);
         log.debug("shown");
         assertThat(written(writer)).contains("DEBUG Part: shown").doesNotContain("not shown");
     }

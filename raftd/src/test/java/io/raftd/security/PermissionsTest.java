@@ -68,7 +68,7 @@ class PermissionsTest {
                 "secret",
                 MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
                         + " restore snapshot_send inject_faults member_moved"
-                        + " restart_notice diagnose auth_change");
+                        + " restart_notice diagnose messages_read auth_change");
     }
 
     @Test

@@ -20,6 +20,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.LogMessage;
+import io.raftd.protocol.wire.MessagesPage;
+import io.raftd.protocol.wire.MessagesRead;
+import io.raftd.protocol.wire.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -247,6 +251,27 @@ class ClientConnectionTest {
         client.writeInbound(frame(50, get("k"), Frame.EMPTY));
         server.read(ServerFixture.got(large));
         expect(client, 50, ErrorCode.OK);
+    }
+
+    @Test
+    void readerOfMessagesThatHangsIsSentOnlyAFewPages() {
+        server.messages = MessagesPage.newBuilder()
+                .addMessages(LogMessage.newBuilder().setText("x".repeat(300_000)))
+                .build();
+        Request.Builder read =
+                Request.newBuilder().setMessagesRead(MessagesRead.getDefaultInstance());
+        setWritable(client, false);
+        for (int id = 1; id <= 100; id++) {
+            client.writeInbound(frame(id, read, Frame.EMPTY));
+        }
+        server.work();
+        expect(client, 1, ErrorCode.OK);
+        expect(client, 2, ErrorCode.OK);
+        assertThat(next(client)).isNull();
+        setWritable(client, true);
+        client.runPendingTasks();
+        server.work();
+        expect(client, 3, ErrorCode.OK);
     }
 
     @Test

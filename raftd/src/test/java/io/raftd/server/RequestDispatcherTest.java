@@ -239,6 +239,9 @@ class RequestDispatcherTest {
                         "staging",
                         "archive",
                         "uptime_ms");
+        assertThat(status.getSharedSettingsList())
+                .singleElement()
+                .hasToString("name: \"heartbeat\"\nagreement: SHOULD\n");
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);
         assertThat(status.getSnapshotTerm()).isEqualTo(2);

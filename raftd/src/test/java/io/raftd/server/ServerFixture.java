@@ -30,10 +30,12 @@ import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.MessagesPage;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Session;
+import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.Welcome;
@@ -56,6 +58,7 @@ import io.raftd.server.admin.Gauges;
 import io.raftd.server.admin.StatusReport;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.server.housekeeping.SelfReport;
 import io.raftd.server.store.StoreServices;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.archive.ArchiveDirectory;
@@ -154,6 +157,9 @@ final class ServerFixture {
     long commitIndex = -1;
 
     long appliedIndex = 17;
+
+    /** What the node answers when it is asked for its messages. */
+    MessagesPage messages = MessagesPage.getDefaultInstance();
 
     ServerFixture() {
         this(false);
@@ -488,10 +494,17 @@ final class ServerFixture {
     }
 
     /** Returns an instance that writes no files, because its background tasks never run. */
-    private static Housekeeping housekeeping() {
+    private Housekeeping housekeeping() {
+        List<SettingInfo> settings = List.of(
+                SettingInfo.newBuilder().setName("data").build(),
+                SettingInfo.newBuilder()
+                        .setName("heartbeat")
+                        .setAgreement(SettingInfo.Agreement.SHOULD)
+                        .setPlace("/etc/raftd.toml:1")
+                        .build());
         return new Housekeeping(
                 new Housekeeping.Options(Path.of("no-data"), Duration.ofDays(1), null),
-                List.of(),
+                new SelfReport(() -> settings, read -> messages),
                 job -> {},
                 task -> {},
                 Runnable::run);

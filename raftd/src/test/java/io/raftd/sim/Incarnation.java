@@ -43,6 +43,7 @@ import io.raftd.security.LoginQueue;
 import io.raftd.security.Passwords;
 import io.raftd.server.RequestLimits;
 import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.server.housekeeping.SelfReport;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.transport.CopyCheck;
@@ -190,7 +191,7 @@ final class Incarnation implements NodeHost {
                 1000,
                 Duration.ofMillis(100),
                 new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null),
-                List.of(),
+                SelfReport.EMPTY,
                 List.of());
     }
 

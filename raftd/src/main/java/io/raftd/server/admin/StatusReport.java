@@ -133,6 +133,7 @@ public final class StatusReport {
         addMembers(status, members.configuration());
         addLevel(status, now);
         status.addAllPools(pools.usage()).addAllMemoryWarnings(memoryWarnings);
+        status.addAllSharedSettings(housekeeping.self().sharedSettings());
         status.setCoordination(store.apply(now.machine().clusterTimeMs()));
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));

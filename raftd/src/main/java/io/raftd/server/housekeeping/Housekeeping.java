@@ -1,7 +1,9 @@
 package io.raftd.server.housekeeping;
 
 import io.raftd.node.NodeStatus;
+import io.raftd.protocol.wire.Diagnose;
 import io.raftd.protocol.wire.Diagnostics;
+import io.raftd.protocol.wire.SettingInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Housekeeping {
     private final Options options;
 
-    /** The node's settings, as lines for a support bundle. */
-    private final List<String> settings;
+    private final SelfReport self;
 
     private final Executor background;
     private final Executor loop;
@@ -52,12 +53,12 @@ public final class Housekeeping {
      */
     public Housekeeping(
             Options options,
-            List<String> settings,
+            SelfReport self,
             Executor background,
             Executor dataWrites,
             Executor loop) {
         this.options = options;
-        this.settings = settings;
+        this.self = self;
         this.background = background;
         process = new ProcessUsage(background);
         this.loop = loop;
@@ -70,6 +71,10 @@ public final class Housekeeping {
 
     public ProcessUsage process() {
         return process;
+    }
+
+    public SelfReport self() {
+        return self;
     }
 
     public BackupTime backups() {
@@ -85,20 +90,35 @@ public final class Housekeeping {
 
     /**
      * Collects this process's settings, JVM details and thread dump, and passes them to
-     * {@code answer} on the event loop.
+     * {@code answer} on the event loop. The settings alone do not wait for the background thread,
+     * which may hang on the disk.
      */
-    public void diagnose(Consumer<Diagnostics> answer) {
+    public void diagnose(Diagnose request, Consumer<Diagnostics> answer) {
+        if (request.getSettingsOnly()) {
+            answer.accept(settings().build());
+            return;
+        }
         waiting.add(answer);
         if (waiting.size() == 1) {
             background.execute(() -> {
-                Diagnostics found = Diagnostics.newBuilder()
-                        .addAllSettings(settings)
+                Diagnostics found = settings()
                         .addAllJvm(JvmReport.facts())
                         .addAllThreads(JvmReport.threads())
                         .build();
                 loop.execute(() -> answerAll(found));
             });
         }
+    }
+
+    private Diagnostics.Builder settings() {
+        Diagnostics.Builder found = Diagnostics.newBuilder().addAllEffective(self.settings());
+        for (SettingInfo setting : found.getEffectiveList()) {
+            if (!setting.getValue().isEmpty()) {
+                found.addSettings(setting.getName() + " = " + setting.getValue()
+                        + (setting.getSource() == SettingInfo.Source.DEFAULT ? " (default)" : ""));
+            }
+        }
+        return found;
     }
 
     private void answerAll(Diagnostics found) {

@@ -1,0 +1,106 @@
+package io.raftd.config;
+
+import io.raftd.protocol.wire.SettingInfo;
+import io.raftd.protocol.wire.SettingInfo.Source;
+import io.raftd.text.Phrases;
+import io.raftd.text.TypedText;
+import io.raftd.units.Quantities;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the settings with which a node really runs, for {@code raftctl member settings} and for
+ * support bundles. Equal values get equal texts, so that raftctl can compare nodes without knowing
+ * the settings. The list reveals no secrets, because the settings for keys hold only paths.
+ *
+ * @param values what was typed. It must be valid.
+ * @param config what the node has made of it at its start
+ * @param logFile where the messages go, or null for stderr
+ */
+public record EffectiveSettings(
+        SettingValues values, DaemonConfig config, @Nullable Path logFile) {
+    /** Days are left out, so that the defaults read as in {@code raftd --help}. */
+    private static final List<String> TIME_UNITS = List.of("h", "m", "s", "ms");
+
+    private static final List<String> SIZE_UNITS = List.of("GiB", "MiB", "KiB", "B");
+
+    public List<SettingInfo> list() {
+        List<SettingInfo> all = new ArrayList<>();
+        for (Setting setting : Setting.values()) {
+            SettingInfo.Builder info = SettingInfo.newBuilder()
+                    .setName(setting.key())
+                    .setAgreement(setting.agreement());
+            addValue(info, setting);
+            SettingValues.Given given = values.given(setting);
+            if (given != null) {
+                info.setSource(given.source())
+                        .setPlace(given.source() == Source.FLAG ? "" : given.place());
+            }
+            all.add(info.build());
+        }
+        values.backup().values().forEach((key, value) -> all.add(ofFile("backup." + key, value)));
+        all.add(rules("roles", values.policy().roles().size()));
+        all.add(rules("deny", values.policy().denied().size()));
+        return all;
+    }
+
+    private void addValue(SettingInfo.Builder info, Setting setting) {
+        String text = TypedText.strip(Objects.requireNonNullElse(text(setting), ""));
+        if (setting.parameter() == null) {
+            info.setValue(String.valueOf(values.isOn(setting)));
+        } else if (!text.isEmpty()) {
+            switch (setting.parameter()) {
+                case "DURATION" -> {
+                    long ms = Quantities.duration(text).toMillis();
+                    info.setMs(ms).setValue(exactly(ms, TIME_UNITS, Quantities.TIMES));
+                }
+                case "SIZE" ->
+                    info.setValue(exactly(Quantities.bytes(text), SIZE_UNITS, Quantities.SIZES));
+                case "NUMBER", "COUNT" -> info.setValue(Long.toString(Quantities.integer(text)));
+                case "MODE", "LEVEL", "FORMAT" -> info.setValue(text.toLowerCase(Locale.ROOT));
+                default -> info.setValue(text);
+            }
+        }
+    }
+
+    /** Returns a setting's value, or null. Some values depend on more than what was typed. */
+    private @Nullable String text(Setting setting) {
+        return switch (setting) {
+            case ADVERTISE -> config.addresses().advertise().toString();
+            case DATA -> config.data().toAbsolutePath().toString();
+            case HEARTBEAT -> config.timing().heartbeat().toMillis() + "ms";
+            case MAX_STATE -> (config.limits().state().maxBytes() >> 20) + "MiB";
+            case LOG_FILE -> Objects.toString(logFile, null);
+            default -> values.text(setting);
+        };
+    }
+
+    /** Writes an amount in the first of the units that needs no fraction. */
+    private static String exactly(long amount, List<String> units, Map<String, Long> sizes) {
+        for (String unit : units) {
+            long size = Objects.requireNonNull(sizes.get(unit));
+            if (amount != 0 && amount % size == 0) {
+                return amount / size + unit;
+            }
+        }
+        return Long.toString(amount);
+    }
+
+    private static SettingInfo rules(String name, int count) {
+        SettingInfo info = ofFile(name, Phrases.count(count, "rule"));
+        return count == 0 ? info.toBuilder().clearSource().build() : info;
+    }
+
+    private static SettingInfo ofFile(String name, Object value) {
+        return SettingInfo.newBuilder()
+                .setName(name)
+                .setValue(value.toString())
+                .setSource(Source.FILE)
+                .build();
+    }
+}
