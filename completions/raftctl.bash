@@ -71,6 +71,12 @@ _raftctl_takes() {
     'lock:--wait') values='' ;;
     'lock:--ttl') values='' ;;
     'lock:--grace') values='' ;;
+    'member messages:--node') values='@members' ;;
+    'member messages:--level') values='error warn info debug' ;;
+    'member messages:--last') values='' ;;
+    'member messages:--since') values='' ;;
+    'member messages:--until') values='' ;;
+    'member settings:--node') values='@members' ;;
     'member add:--stall-timeout') values='' ;;
     'member add:--if-config') values='' ;;
     'member promote:--if-config') values='' ;;
@@ -363,7 +369,18 @@ _raftctl_place() {
         rest='@files'
         ;;
     'member')
-        verbs='list add promote demote remove replace update reconfigure can-stop'
+        verbs='list show messages settings add promote demote remove replace update reconfigure can-stop'
+        ;;
+    'member show')
+        arguments=('@members')
+        ;;
+    'member messages')
+        options+=' --node --level --last --since --until --follow'
+        arguments=('@members')
+        ;;
+    'member settings')
+        options+=' --node'
+        arguments=('@members')
         ;;
     'member add')
         options+=' --learner --no-wait --stall-timeout --if-config --dry-run --force'
@@ -746,7 +763,7 @@ _raftctl_place() {
         verbs='put get del cas scan du incr txn watch history compact export import'
         ;;
     'help member')
-        verbs='list add promote demote remove replace update reconfigure can-stop'
+        verbs='list show messages settings add promote demote remove replace update reconfigure can-stop'
         ;;
     'help leader')
         verbs='show transfer step-down'

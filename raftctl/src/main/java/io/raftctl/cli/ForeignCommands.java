@@ -104,6 +104,7 @@ final class ForeignCommands {
         elections -f, elections --follow, elections --watch => elections watch
         clients --follow, clients --watch ?> raftctl dashboard --view clients
         kv get --follow, kv get --watch ?> raftctl kv watch {KEY}
+        member messages --watch     => --follow
         member --follow, member --watch ?> raftctl status --follow
         -f, --watch                 => --follow
         status -w                   ?> raftctl status --follow

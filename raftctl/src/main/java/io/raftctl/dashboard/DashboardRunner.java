@@ -47,7 +47,7 @@ final class DashboardRunner {
                 DashboardTerminal terminal =
                         DashboardTerminal.open(console.in(), console.out(), queue)) {
             Dashboard dashboard =
-                    dashboard(options.readonly() ? new DoctorOnly(actions) : actions, keys);
+                    dashboard(options.readonly() ? new ReportsOnly(actions) : actions, keys);
             if (!mouse) {
                 dashboard.toggleMouse();
             }
@@ -98,13 +98,13 @@ final class DashboardRunner {
     }
 
     /**
-     * The {@link ActionRunner} of a read-only dashboard. It runs {@code doctor}, which changes
-     * nothing, and throws an exception for every other request.
+     * The {@link ActionRunner} of a read-only dashboard. It runs reports, which change nothing, and
+     * throws an exception for every other request.
      */
-    record DoctorOnly(ActionRunner actions) implements ActionRunner {
+    record ReportsOnly(ActionRunner actions) implements ActionRunner {
         @Override
         public void plan(Action action) {
-            if (!(action instanceof Action.Doctor)) {
+            if (!(action instanceof Action.Report)) {
                 throw unexpected(action);
             }
             actions.plan(action);

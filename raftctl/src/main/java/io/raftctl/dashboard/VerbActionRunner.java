@@ -29,6 +29,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,8 +183,10 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     /** Returns the raftctl arguments for an action. */
     static List<String> words(Action action, boolean planned) {
-        if (action instanceof Action.Doctor) {
-            return List.of("doctor", "-o", "table", "--color", "never");
+        if (action instanceof Action.Report report) {
+            return Stream.concat(
+                            words(report).stream(), Stream.of("-o", "table", "--color", "never"))
+                    .toList();
         }
         List<String> words = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -218,6 +221,15 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             words.addAll(names);
         }
         return words;
+    }
+
+    private static List<String> words(Action.Report report) {
+        if (report instanceof Action.Messages messages) {
+            return List.of("member", "messages", "--node=" + messages.address());
+        }
+        return report instanceof Action.Settings settings
+                ? List.of("member", "settings", "--node=" + settings.address())
+                : List.of("doctor");
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.NodeMessage;
 import io.raftctl.events.CollectedEvents;
 import io.raftctl.events.timeline.EventOrder;
+import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -16,7 +18,9 @@ import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Diagnose;
 import io.raftd.protocol.wire.Diagnostics;
+import io.raftd.protocol.wire.LogMessage;
 import io.raftd.protocol.wire.LogStats;
+import io.raftd.protocol.wire.MessagesRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.text.Phrases;
@@ -41,6 +45,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +62,10 @@ final class BundleCollector implements Closeable {
     private static final int TIMEOUTS = 6;
 
     private static final int MAX_NAME = 48;
+
+    /** Matches a stack trace's frames, and the class of each exception up to its colon. */
+    private static final Pattern TRACE_CODE =
+            Pattern.compile("(\\A|^Caused by: )[\\w.$]+|^\\t+at \\S+\\(.*\\)$", Pattern.MULTILINE);
 
     private final Globals globals;
     private final Duration timeout;
@@ -111,6 +121,7 @@ final class BundleCollector implements Closeable {
                 start(
                         "the configuration, threads and JVM of " + name,
                         () -> diagnose(name, node.address()));
+                start("the messages of " + name, () -> readMessages(name, node.address()));
             }
         }
         parts.forEach((name, part) -> finish(name, part, deadline));
@@ -210,12 +221,41 @@ final class BundleCollector implements Closeable {
         files.put("nodes/" + name + "/threads.txt", text(found.getThreadsList()));
     }
 
+    /**
+     * Reads a node's messages down to the level info, which never quote keys or values. The texts
+     * of unexpected exceptions might, as might debug messages, so both are left out.
+     */
+    private void readMessages(String name, String address) {
+        Request.Builder read =
+                Request.newBuilder().setMessagesRead(MessagesRead.getDefaultInstance());
+        StringBuilder text = new StringBuilder();
+        for (LogMessage message : ask(address, read).getMessages().getMessagesList()) {
+            LogMessage safe = message.toBuilder()
+                    .setStackTrace(framesOf(message.getStackTrace()))
+                    .build();
+            text.append(new NodeMessage(name, safe).text(Text.time(message.getTimeMs())));
+        }
+        files.put("nodes/" + name + "/messages.txt", text.toString());
+    }
+
+    /** Reduces a stack trace to the classes of its exceptions and to its frames. */
+    static String framesOf(String stackTrace) {
+        return TRACE_CODE
+                .matcher(stackTrace)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\n"));
+    }
+
     private Response ask(String address, Request.Builder request) {
         Outcome outcome = probe.client().ask(address, request.build(), patience);
         if (outcome.code() == ErrorCode.DENIED) {
             // Replace the node's message. It may quote the key prefix to which the user's
             // certificate is limited, and a bundle must not reveal keys.
             throw new Failure(ErrorCode.DENIED, "only an admin may read them");
+        }
+        if (outcome.code() == ErrorCode.INVALID) {
+            throw new Failure(ErrorCode.INVALID, "its version of raftd cannot send them");
         }
         return Failure.check(outcome).response();
     }

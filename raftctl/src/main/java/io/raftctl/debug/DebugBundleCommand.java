@@ -28,8 +28,8 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Save a support bundle",
                 "The bundle is a tar.gz file. It has the findings of doctor, and each node's"
-                        + " status, configuration, events, log statistics, threads and JVM facts."
-                        + " It has no keys, values or secrets.",
+                        + " status, configuration, events, messages, log statistics, threads"
+                        + " and JVM facts. It has no keys, values or secrets.",
                 "A node that does not answer is skipped after 3 times --timeout (6s by"
                         + " default). The whole collection ends after 6 times --timeout (12s by"
                         + " default).");

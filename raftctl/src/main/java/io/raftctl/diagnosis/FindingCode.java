@@ -66,6 +66,8 @@ public enum FindingCode {
     REBUILDING(warning().as(FAULT).from(Code.REBUILDING, ReasonFinding::rebuilding)),
     LOW_DISK(warning().from(Code.LOW_DISK, ReasonFinding::lowDisk).lasting().dueTo(ALARM)),
     SLOW_DISK(warning().as(FAULT).dueTo(DISK_STALLED)),
+    /** A node's election timeout is too short for the heartbeats of another node. */
+    TIMERS_CONFLICT(warning().lasting()),
 
     /** The leader does not hear from a member. */
     CUT_OFF(warning().as(SYMPTOM).from(Code.CUT_OFF, ReasonFinding::cutOff)),
@@ -118,7 +120,7 @@ public enum FindingCode {
      * The term has risen between two of raftctl's requests for status, so elections are in
      * progress.
      */
-    TERM_RISES(warning().as(OUTCOME)),
+    TERM_RISES(warning().as(OUTCOME).dueTo(TIMERS_CONFLICT)),
 
     KEEPS_FAILING(warning().from(Code.KEEPS_FAILING, ReasonFinding::keepsFailing)),
     /**
@@ -177,6 +179,8 @@ public enum FindingCode {
     STORAGE_FAULT(warning()
             .dueTo(DIRECTORY_LOST, DAMAGED, ALARM, DISK_STALLED, FILES_LOST, LOW_DISK, SLOW_DISK)),
     VERSIONS_DIFFER(warning()),
+    /** Members differ in a setting in which they must agree. */
+    SETTINGS_CONFLICT(warning()),
     /**
      * A node drops messages or delays its disk operations on purpose, because such faults were
      * injected for a test.
@@ -197,6 +201,8 @@ public enum FindingCode {
      * disk.
      */
     STALE_JOIN(note()),
+    /** Members differ in a setting in which they should agree. */
+    SETTINGS_DIFFER(note()),
     EVEN_VOTERS(note()),
     SINGLE_VOTER(note()),
     SHARED_HOST(note()),

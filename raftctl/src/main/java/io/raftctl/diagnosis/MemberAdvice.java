@@ -44,9 +44,6 @@ public record MemberAdvice(ClusterView view) {
     public static final Step WHEN_BUSY =
             Step.of("end the clients that crowd it, or ask again from another host");
 
-    /** A node counts as still running if it has answered the leader within this time. */
-    private static final long RUNNING_MS = 500;
-
     /**
      * The number of working voters that must remain for the removal of a dead voter to be advised.
      * With three, the cluster can still tolerate one failure afterwards.
@@ -537,12 +534,12 @@ public record MemberAdvice(ClusterView view) {
         return Step.of(text).command("member", "remove", MemberLookup.uniqueName(view, member));
     }
 
-    private static boolean answersLeader(NodeView node) {
+    private boolean answersLeader(NodeView node) {
         NodeView.Progress progress = node.progress();
         return progress != null
                 && progress.reachable()
                 && progress.lastContactMs() != null
-                && progress.lastContactMs() < RUNNING_MS;
+                && progress.lastContactMs() < Timers.ofLeader(view).lateMs();
     }
 
     /**

@@ -11,26 +11,15 @@ import java.util.function.Function;
  * It returns the problems that it finds, each as a {@link Finding} with a message and advice. The
  * commands {@code status}, {@code health} and {@code doctor} and the dashboard all show them.
  *
- * <p>There are no rules at present. To add one, write a method like this and list it in
- * {@code ALL}:
- *
- * <pre>{@code
- * private static List<Finding> swapping(ClusterView view) {
- *     return view.nodes().stream()
- *             .filter(node -> node.status() != null && node.status().getSwapping())
- *             .map(NodeView::name)
- *             .map(id -> Finding.of(SWAPPING, id, id + " is swapping", Step.run("doctor"))
- *                     .advising(List.of(Step.of("give its host more memory")))
- *                     .groupedBy())
- *             .toList();
- * }
- * }</pre>
+ * <p>To add a rule, write such a function and list it in {@code ALL}.
+ * {@link SettingFindings#timerConflicts} shows how to build a finding.
  *
  * <p>Rules run each time the dashboard redraws, so they must be cheap. They must also work for
  * {@code raftctl health --local}, whose view has a single node and no list of members.
  */
 final class Rules {
-    private static final List<Function<ClusterView, List<Finding>>> ALL = List.of();
+    private static final List<Function<ClusterView, List<Finding>>> ALL =
+            List.of(view -> SettingFindings.timerConflicts(SettingFindings.members(view)));
 
     private Rules() {}
 

@@ -41,7 +41,7 @@
  *   <li>Add a row to {@code FindingCode}. A warning makes the cluster degraded, while a note
  *       changes no exit code. Mark the row as {@code lasting} if {@code wait healthy} should not
  *       wait for it.
- *   <li>Write the rule in {@code Rules}, and list it there. That class shows an example.
+ *   <li>Write the rule in {@code Rules}, and list it there.
  *   <li>Test it, as {@code FindingCodeTest} demands, and describe it in the manual.
  * </ol>
  *

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Timers;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
@@ -17,7 +18,7 @@ import java.util.List;
  */
 final class DiskCheck implements DoctorCheck {
 
-    /** An fsync counts as slow if it takes longer than the default heartbeat interval. */
+    /** An fsync counts as slow if it takes longer than this, and than a heartbeat interval. */
     private static final long SLOW_FSYNC_US = 100_000;
 
     @Override
@@ -26,14 +27,15 @@ final class DiskCheck implements DoctorCheck {
         for (Answer member : facts.members()) {
             Status status = member.status();
 
-            if (status.hasForceP99Us() && status.getForceP99Us() > SLOW_FSYNC_US) {
-                findings.add(slow(member));
+            long limitUs = Math.max(SLOW_FSYNC_US, Timers.of(status).heartbeatMs() * 1000);
+            if (status.hasForceP99Us() && status.getForceP99Us() > limitUs) {
+                findings.add(slow(member, limitUs));
             }
         }
         return findings;
     }
 
-    private static Finding slow(Answer member) {
+    private static Finding slow(Answer member, long limitUs) {
         long p99 = member.status().getForceP99Us();
         return Finding.of(
                         FindingCode.SLOW_DISK,
@@ -52,6 +54,6 @@ final class DiskCheck implements DoctorCheck {
                                 "if the leader changes often: raise --election-timeout of raftd")))
                 .groupedBy(Phrases.latency(p99))
                 .with("forceP99Us", p99)
-                .with("limitUs", SLOW_FSYNC_US);
+                .with("limitUs", limitUs);
     }
 }

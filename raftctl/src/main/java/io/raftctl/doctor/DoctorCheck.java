@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.diagnosis.AddressFindings;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.NonMemberFindings;
+import io.raftctl.diagnosis.SettingFindings;
 
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,9 @@ interface DoctorCheck {
             Map.entry("clocks", new ClockCheck()),
             Map.entry("journals", new JournalCheck()),
             Map.entry("versions", new VersionCheck()),
+            Map.entry(
+                    "settings",
+                    facts -> SettingFindings.differences(SettingFindings.members(facts.now()))),
             Map.entry("passwords", new PasswordCheck()),
             Map.entry("faults", new InjectedFaultCheck()));
 

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Timers;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
@@ -21,12 +22,6 @@ import org.jspecify.annotations.Nullable;
  * the first and the last poll.
  */
 final class ReplicationCheck implements DoctorCheck {
-    /**
-     * A member is late if it has not answered the leader for longer than this. With default
-     * settings, the value equals five heartbeat intervals, or half an election timeout.
-     */
-    private static final long LATE_MS = 500;
-
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
@@ -34,7 +29,9 @@ final class ReplicationCheck implements DoctorCheck {
         for (NodeView member : facts.now().members()) {
             NodeView before = facts.before(member);
             if (leaderBefore != null && before != null && member.isReachable()) {
-                add(findings, lateContact(before, member));
+                add(
+                        findings,
+                        lateContact(before, member, Timers.of(leaderBefore).lateMs()));
                 add(findings, checkProgress(facts, leaderBefore, before, member));
             }
             add(findings, slowApply(facts, member));
@@ -60,13 +57,13 @@ final class ReplicationCheck implements DoctorCheck {
         }
     }
 
-    private static @Nullable Finding lateContact(NodeView before, NodeView member) {
+    private static @Nullable Finding lateContact(NodeView before, NodeView member, long limitMs) {
         Long contactBefore = contactMs(before);
         Long contact = contactMs(member);
         if (contactBefore == null
                 || contact == null
-                || contactBefore <= LATE_MS
-                || contact <= LATE_MS) {
+                || contactBefore <= limitMs
+                || contact <= limitMs) {
             return null;
         }
         return Finding.of(
@@ -79,7 +76,7 @@ final class ReplicationCheck implements DoctorCheck {
                 .groupedBy(Phrases.duration(contact))
                 .with("lastContactBeforeMs", contactBefore)
                 .with("lastContactMs", contact)
-                .with("limitMs", LATE_MS);
+                .with("limitMs", limitMs);
     }
 
     /**

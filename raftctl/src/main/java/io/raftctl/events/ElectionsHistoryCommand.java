@@ -3,6 +3,9 @@ package io.raftctl.events;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.Inquiry;
+import io.raftctl.diagnosis.SettingFindings;
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
@@ -13,8 +16,10 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
+import io.raftd.client.view.ClusterView;
 import io.raftd.text.Phrases;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -24,6 +29,8 @@ import java.util.concurrent.Callable;
  * change.
  */
 final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
+    /** The history is printed by then, so a node that hangs is not worth a long wait. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
     private final JournalSourceOptions source = new JournalSourceOptions();
 
@@ -93,8 +100,23 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
             if (!json) {
                 outages.forEach(outage -> output.write(OutageReport.text(outage, nowMs)));
                 output.flush();
+                if (!source.isStored()
+                        && changes.stream()
+                                .anyMatch(change ->
+                                        change.cause() == LeaderChange.Cause.LEADER_SILENT)) {
+                    warnOfTimers();
+                }
             }
             return 0;
+        }
+    }
+
+    /** The journals cannot tell a leader that has failed from one whose heartbeats are rare. */
+    private void warnOfTimers() {
+        try (ClusterProbe probe = new ClusterProbe(globals())) {
+            ClusterView view = probe.view(Inquiry.STATUS.quick().within(STATUS_TIMEOUT));
+            SettingFindings.timerConflicts(SettingFindings.members(view))
+                    .forEach(finding -> globals().warn("A likely cause: " + finding.message()));
         }
     }
 

@@ -10,12 +10,14 @@ import java.time.Instant;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code --since} and {@code --until} options, which limit events to a time range. */
-final class TimeRangeOptions {
+/**
+ * The {@code --since} and {@code --until} options, which limit events or messages to a time range.
+ */
+public final class TimeRangeOptions {
     private @Nullable String since;
     private @Nullable String until;
 
-    void describe(Syntax syntax) {
+    public void describe(Syntax syntax) {
         syntax.option("--since")
                 .label("TIME")
                 .about("start at this time (UTC), such as 03:20, 2026-01-31 or"
@@ -29,8 +31,8 @@ final class TimeRangeOptions {
     }
 
     /** A time range in ms since the epoch. Both ends are inclusive. */
-    record Span(long from, long to) {
-        boolean has(long timeMs) {
+    public record Span(long from, long to) {
+        public boolean has(long timeMs) {
             return from <= timeMs && timeMs <= to;
         }
     }
@@ -39,7 +41,7 @@ final class TimeRangeOptions {
         return since != null;
     }
 
-    boolean hasEnd() {
+    public boolean hasEnd() {
         return until != null;
     }
 
@@ -47,7 +49,7 @@ final class TimeRangeOptions {
      * Returns the requested range. Relative times such as {@code 10m} count back from
      * {@code nowMs}.
      */
-    Span span(Globals globals, long nowMs) {
+    public Span span(Globals globals, long nowMs) {
         Instant now = Instant.ofEpochMilli(nowMs);
         long from = since == null
                 ? Long.MIN_VALUE

@@ -6,8 +6,14 @@ import io.raftctl.output.TextPage;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 
+import java.util.List;
+
 /** Prints the result of a membership change, or the plan of a dry run. */
-record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChanged changed)
+record ChangeDocument(
+        ChangeDescription description,
+        boolean dryRun,
+        MembersChanged changed,
+        List<String> warnings)
         implements Document {
     @Override
     public void text(TextPage page) {
@@ -29,7 +35,8 @@ record ChangeDocument(ChangeDescription description, boolean dryRun, MembersChan
         quorum(json, "after", changed.getAfter());
         json.array("voters", changed.getVotersList(), ChangeDocument::member)
                 .array("learners", changed.getLearnersList(), ChangeDocument::member)
-                .strings("checks", changed.getChecksList());
+                .strings("checks", changed.getChecksList())
+                .strings("warnings", warnings);
     }
 
     private static void quorum(Json json, String name, MembersChanged.Quorum quorum) {

@@ -22,7 +22,9 @@ import io.raftd.text.Step;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ public final class ChangeRequester implements Closeable {
     private final ChangeOptions options;
     private final ClusterProbe probe;
     private final ClusterView view;
+    private final Set<String> warnings = new LinkedHashSet<>();
     private ClusterView latest;
     private @Nullable Long ifConfig;
 
@@ -290,8 +293,17 @@ public final class ChangeRequester implements Closeable {
         return result;
     }
 
+    /** Tells the user of a drawback that does not stop the change. JSON has it in the result. */
+    void warn(String drawback) {
+        if (warnings.add(drawback) && !globals.format().isJson()) {
+            globals.warn("Warning: " + drawback);
+        }
+    }
+
     void print(ChangeDescription description, MembersChanged changed) {
-        globals.output().print(new ChangeDocument(description, options.isDryRun(), changed));
+        globals.output()
+                .print(new ChangeDocument(
+                        description, options.isDryRun(), changed, List.copyOf(warnings)));
         if (!options.isDryRun()) {
             EndpointAdvice.give(globals, view, changed);
         }

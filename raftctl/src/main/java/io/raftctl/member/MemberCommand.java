@@ -3,16 +3,20 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+import io.raftctl.inspect.MemberMessagesCommand;
+import io.raftctl.inspect.MemberSettingsCommand;
+import io.raftctl.inspect.MemberShowCommand;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl member} groups the commands that list and change the cluster's members. */
+/** {@code raftctl member} groups the commands that show and change the cluster's members. */
 public final class MemberCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Add, remove and replace nodes");
+        syntax.about("Look at, add, remove and replace nodes");
         syntax.examples(
                 "raftctl member list",
+                "raftctl member show n2",
                 "raftctl member add n4 10.0.0.4:7001",
                 "raftctl member replace n3 n3",
                 "raftctl member can-stop n2 && systemctl restart raftd");
@@ -26,6 +30,9 @@ public final class MemberCommand extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("list")) return new MemberListCommand();
+        if (name.is("show")) return new MemberShowCommand();
+        if (name.is("messages")) return new MemberMessagesCommand();
+        if (name.is("settings")) return new MemberSettingsCommand();
         if (name.is("add")) return new MemberAddCommand();
         if (name.is("promote")) return new MemberPromoteCommand();
         if (name.is("demote")) return new MemberDemoteCommand();

@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.diagnosis.JoinerView;
+import io.raftctl.diagnosis.SettingFindings;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
@@ -241,7 +242,23 @@ record ProbedNode(Endpoint address, Status status) {
         if (tooSmall != null) {
             throw new Failure(ErrorCode.REFUSED, tooSmall).withNext(joiner().addMemory());
         }
+        warnOfSettings(changes);
         return this;
+    }
+
+    /**
+     * Says where the members' settings would disagree once this node has joined. That never stops
+     * the change, because new settings have to begin on some node.
+     */
+    private void warnOfSettings(ChangeRequester changes) {
+        List<Status> nodes = Stream.concat(
+                        SettingFindings.members(changes.view()).stream()
+                                .filter(member -> !member.getNode().equals(id())),
+                        Stream.of(status))
+                .toList();
+        Stream.of(SettingFindings.timerConflicts(nodes), SettingFindings.differences(nodes))
+                .flatMap(List::stream)
+                .forEach(finding -> changes.warn(finding.message()));
     }
 
     JoinerView joiner() {

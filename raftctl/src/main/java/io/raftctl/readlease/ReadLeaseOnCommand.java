@@ -2,6 +2,7 @@ package io.raftctl.readlease;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.diagnosis.Timers;
 import io.raftctl.member.ChangeOptions;
 import io.raftctl.member.ChangeRequester;
 import io.raftd.client.view.Lease;
@@ -16,8 +17,6 @@ import java.util.concurrent.Callable;
  * linearizable reads without contacting a quorum.
  */
 final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
-    /** The default heartbeat interval of raftd. */
-    private static final Duration HEARTBEAT = Duration.ofMillis(100);
 
     private static final int FEW_HEARTBEATS = 3;
 
@@ -79,12 +78,13 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
                     .output()
                     .print(new ReadLeaseChangeDocument(
                             changes.isDryRun(), changes.view().lease(), changes.attempt(change)));
-        }
-        if (duration.compareTo(HEARTBEAT.multipliedBy(FEW_HEARTBEATS)) < 0
-                && !globals().format().isJson()) {
-            globals()
-                    .say("This lease may expire between heartbeats, which are "
-                            + Phrases.duration(HEARTBEAT.toMillis()) + " apart by default");
+            long heartbeatMs = Timers.ofLeader(changes.view()).heartbeatMs();
+            if (duration.toMillis() < FEW_HEARTBEATS * heartbeatMs
+                    && !globals().format().isJson()) {
+                globals()
+                        .say("This lease may expire between heartbeats, which are "
+                                + Phrases.duration(heartbeatMs) + " apart");
+            }
         }
         return 0;
     }

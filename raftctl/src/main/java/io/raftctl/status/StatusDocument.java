@@ -251,7 +251,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                         .put("canLose", quorum == null ? null : view.canLose()));
     }
 
-    private static void node(Json json, NodeView node) {
+    /** Writes the keys of one node. */
+    public static void node(Json json, NodeView node) {
         Status status = node.status();
         Progress progress = node.progress();
         json.put("id", node.id())

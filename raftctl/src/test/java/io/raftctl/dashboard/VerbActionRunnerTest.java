@@ -158,7 +158,7 @@ class VerbActionRunnerTest {
     @Test
     void readonlyDashboardRunsOnlyDoctor() throws InterruptedException {
         try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
-            ActionRunner readonly = new DashboardRunner.DoctorOnly(actions);
+            ActionRunner readonly = new DashboardRunner.ReportsOnly(actions);
             readonly.plan(new Action.Doctor());
             assertThat(answer().action()).isEqualTo(new Action.Doctor());
             Action remove = new Action.Remove("n3");

@@ -79,8 +79,22 @@ class BundleContentTest {
             Cli.Result result =
                     cluster.cli().run("debug", "bundle", dir + "/b.tar.gz", "--timeout=20s");
             assertThat(result.out()).endsWith("from n1, n2 and n3\n");
-            assertThat(result.err()).contains("threads and JVM of n2: not supported");
+            assertThat(result.err()).contains("threads and JVM of n2: its version of raftd cannot");
         }
+    }
+
+    @Test
+    void keepsOnlyTheCodeOfAStackTrace() {
+        String trace = """
+                java.lang.IllegalStateException: the key secret
+                more.secret
+                \tat io.raftd.Some.run(Some.java:7)
+                Caused by: java.io.IOException: secret
+                \tat java.base/java.lang.Thread.run(Thread.java:840)
+                """;
+        assertThat(BundleCollector.framesOf(trace))
+                .contains("IllegalStateException", "Some.java:7", "IOException", "Thread.java:840")
+                .doesNotContain("secret");
     }
 
     @Test

@@ -74,7 +74,7 @@ class DoctorCommandTest {
                         + "hosts, strangers, autopilot, "
                         + "replication, connections, limits, disks, archives, "
                         + "writes, "
-                        + "clocks, journals, versions, passwords, faults\n");
+                        + "clocks, journals, versions, settings, passwords, faults\n");
         assertThat(result.err()).isEmpty();
     }
 
@@ -128,7 +128,7 @@ class DoctorCommandTest {
                         + "\"autopilot\",\"replication\","
                         + "\"connections\",\"limits\",\"disks\",\"archives\","
                         + "\"writes\",\"clocks\",\"journals\","
-                        + "\"versions\",\"passwords\",\"faults\"]}");
+                        + "\"versions\",\"settings\",\"passwords\",\"faults\"]}");
     }
 
     @Test

@@ -187,6 +187,9 @@ class BackupAndBundleIT {
                 .forEach((file, text) -> assertThat(dir.resolve("raftd-bundle").resolve(file))
                         .content()
                         .contains(text));
+        assertThat(dir.resolve("raftd-bundle/nodes/n1/messages.txt"))
+                .content()
+                .contains("ready, listening on", "refused a request");
         byte[] secret = SECRET.getBytes(UTF_8);
         assertThat(run("tar", "xzOf", "b.tar.gz").out())
                 .doesNotContain(

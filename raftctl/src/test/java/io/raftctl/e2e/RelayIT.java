@@ -54,6 +54,10 @@ class RelayIT {
             read-lease on                            |
             read-lease off                           |
             member list                              | n3
+            member show n3                           | follower of n1
+            member messages n3                       | ready, listening
+            member messages                          | elected
+            member settings                          | n3 (flag)
             member can-stop n1                       | yes
             leader transfer n3                       | n3
             leader show                              | n3

@@ -113,6 +113,7 @@ class LayeringTest {
     private static final String DRILL = "io.raftctl.drill";
     private static final String EVENTS = "io.raftctl.events";
     private static final String TIMELINE = "io.raftctl.events.timeline";
+    private static final String INSPECT = "io.raftctl.inspect";
     private static final String LOCK = "io.raftctl.lock";
     private static final String LOG = "io.raftctl.log";
     private static final String MEMBER = "io.raftctl.member";
@@ -196,7 +197,7 @@ class LayeringTest {
             Map.entry(
                     CONFIG,
                     Set.of(LOGGING, SERVER, SECURITY, TLS, RAFT, NODE, FILES, PROTOCOL, UNITS)),
-            Map.entry(LOGGING, Set.of()),
+            Map.entry(LOGGING, Set.of(PROTOCOL)),
             Map.entry(
                     HOST,
                     Set.of(CONFIG, LOGGING, SIGNALS, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
@@ -264,6 +265,8 @@ class LayeringTest {
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE, BACKUP)),
             Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, BACKUP, KV)),
+            Map.entry(INSPECT, Set.of(DASHBOARD_UI, EVENTS, CLIENTS, "io.raftctl.status")),
+            Map.entry(MEMBER, Set.of(INSPECT)),
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
             Map.entry(LOG, Set.of(OFFLINE)),
@@ -295,6 +298,8 @@ class LayeringTest {
                                     READ,
                                     ETCD,
                                     SECURITY,
+                                    LOGGING,
+                                    CONFIG,
                                     PROTOCOL,
                                     CLIENT,
                                     TRANSPORT,

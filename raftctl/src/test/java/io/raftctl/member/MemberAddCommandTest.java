@@ -111,7 +111,8 @@ class MemberAddCommandTest {
                         "after",
                         "voters",
                         "learners",
-                        "checks");
+                        "checks",
+                        "warnings");
         assertThat(json.get("before"))
                 .hasToString("{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}");
         assertThat(json.get("after"))

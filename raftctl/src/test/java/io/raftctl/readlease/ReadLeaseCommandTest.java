@@ -200,8 +200,7 @@ class ReadLeaseCommandTest {
 
     @Test
     void warnsAboutShortLease() {
-        String remark =
-                "This lease may expire between heartbeats, which are 100 ms apart by default\n";
+        String remark = "This lease may expire between heartbeats, which are 100 ms apart\n";
         assertThat(lease("on", "--duration", "299ms").err()).isEqualTo(remark);
         assertThat(lease("on", "--duration", "300ms").err()).isEmpty();
         assertThat(lease("on", "--duration", "20ms", "-q").err()).isEmpty();

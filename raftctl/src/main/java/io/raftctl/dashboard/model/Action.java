@@ -17,10 +17,19 @@ public sealed interface Action {
     record InstallSnapshot(String node) implements Action {}
 
     /**
-     * Runs {@code doctor}. This command changes nothing and needs no dry run, so
-     * {@link ActionRunner#plan} runs the real command.
+     * A command that changes nothing. It needs no dry run, so {@link ActionRunner#plan} runs the
+     * real command.
      */
-    record Doctor() implements Action {}
+    sealed interface Report extends Action {}
+
+    /** Runs {@code doctor}. */
+    record Doctor() implements Report {}
+
+    /** Runs {@code member messages} for the node at an address. */
+    record Messages(String address) implements Report {}
+
+    /** Runs {@code member settings} for the node at an address. */
+    record Settings(String address) implements Report {}
 
     /** Runs {@code member add}. */
     record Add(String id, String address, boolean learner) implements Action {}

@@ -45,6 +45,11 @@ final class PopupWindow {
         return maxTop > 0;
     }
 
+    /** Scrolls to the last of the lines that will be drawn next. */
+    void toEnd() {
+        top = Integer.MAX_VALUE;
+    }
+
     void rewind() {
         top = 0;
     }

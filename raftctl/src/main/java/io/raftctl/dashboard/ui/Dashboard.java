@@ -7,6 +7,7 @@ import com.googlecode.lanterna.input.MouseAction;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
+import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
@@ -19,11 +20,11 @@ import io.raftctl.dashboard.popup.ActionDialog;
 import io.raftctl.dashboard.popup.ActionForm;
 import io.raftctl.dashboard.popup.AddForm;
 import io.raftctl.dashboard.popup.DetailsPopup;
-import io.raftctl.dashboard.popup.DoctorPopup;
 import io.raftctl.dashboard.popup.HelpPopup;
 import io.raftctl.dashboard.popup.InstallForm;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.popup.RemoveForm;
+import io.raftctl.dashboard.popup.ReportPopup;
 import io.raftctl.dashboard.popup.SnapshotForm;
 import io.raftctl.dashboard.popup.TransferForm;
 import io.raftctl.dashboard.view.Details.Field;
@@ -35,10 +36,12 @@ import io.raftctl.dashboard.view.ViewItem;
 import io.raftctl.dashboard.view.Zoom;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,8 +175,8 @@ public final class Dashboard {
     }
 
     private void take(ActionRunner.Answer answer) {
-        if (popup instanceof DoctorPopup doctor) {
-            doctor.take(answer);
+        if (popup instanceof ReportPopup report) {
+            report.take(answer);
         }
         if (dialog != null) {
             dialog.take(answer);
@@ -369,7 +372,29 @@ public final class Dashboard {
         if (options.replayed()) {
             message = "A replay cannot run doctor";
         } else {
-            popup = new DoctorPopup(actions);
+            popup = new ReportPopup(actions, new Action.Doctor(), "Doctor", 'd');
+        }
+    }
+
+    void messages() {
+        askNode(Action.Messages::new, "Messages", 'l');
+    }
+
+    void settings() {
+        askNode(Action.Settings::new, "Settings", 'c');
+    }
+
+    /** Opens a report on the selected node. It goes by address, because an id can be shared. */
+    private void askNode(Function<String, Action.Report> report, String title, char key) {
+        ViewItem selection = page != null ? page.node() : pane().selected(shown);
+        if (options.replayed()) {
+            message = "A replay cannot ask a node";
+        } else if (selection instanceof NodeItem item) {
+            NodeView node = item.nodeState().view();
+            popup = new ReportPopup(
+                    actions, report.apply(node.actualAddress()), title + " of " + node.name(), key);
+        } else {
+            message = "No node is selected";
         }
     }
 
@@ -512,7 +537,8 @@ public final class Dashboard {
                 .add("q quit")
                 .addIf(!live, "p pause", ". step", "> faster");
         if (page != null) {
-            return keys.addIf(changes, "T transfer", "S snapshot", "R remove")
+            return keys.addIf(live, "l messages", "c settings")
+                    .addIf(changes, "T transfer", "S snapshot", "R remove")
                     .addIf(changes && columns > Canvas.NORMAL, "I install");
         }
         return keys.addIf(

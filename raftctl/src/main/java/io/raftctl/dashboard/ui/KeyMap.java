@@ -63,6 +63,8 @@ final class KeyMap {
             bind(">", "replay: faster", d -> d.play(replay -> replay.changeSpeed(true)), ">"),
             bind("<", "replay: slower", d -> d.play(replay -> replay.changeSpeed(false)), "<"),
             bind("d", "run raftctl doctor", Dashboard::doctor, "d"),
+            bind("l", "the node's messages", Dashboard::messages, "l"),
+            bind("c", "the node's settings", Dashboard::settings, "c"),
             bind("m", "mouse off or on", Dashboard::toggleMouse, "m"),
             bind("?", "this help", Dashboard::help, "?"),
             bind("q, ^C", "quit", Dashboard::quit, "q", "^c", "EOF"),

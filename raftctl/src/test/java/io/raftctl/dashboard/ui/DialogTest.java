@@ -12,6 +12,7 @@ import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -332,6 +333,21 @@ class DialogTest {
                 .type("d");
         assertThat(actions.planned).containsExactly(doctor, doctor);
         assertThat(actions.performed).isEmpty();
+    }
+
+    @Test
+    void nodePageOpensMessagesAtTheirEndAndSettings() {
+        TestScreen readonly = open(new DashboardOptions(true, false, false, null, 500, null));
+        assertThat(readonly.press(KeyType.Enter).text()).contains("l messages  c settings");
+        assertThat(readonly.type("l").text()).contains("Messages of n1", "Asking");
+        List<String> lines =
+                IntStream.range(0, 90).mapToObj(i -> "line " + i + ".").toList();
+        readonly.on(new UiEvent.Answered(
+                new Answer(actions.planned.get(0), true, 0, lines, List.of(), null)));
+        assertThat(readonly.text()).contains("line 89.").doesNotContain("line 0.");
+        assertThat(readonly.press(KeyType.Escape).type("c").text()).contains("Settings of n1");
+        assertThat(actions.planned)
+                .hasExactlyElementsOfTypes(Action.Messages.class, Action.Settings.class);
     }
 
     @Test

@@ -1,0 +1,134 @@
+package io.raftctl.inspect;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.SharedOptions;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.NodeMessage;
+import io.raftctl.events.TimeRangeOptions;
+import io.raftctl.output.Listing;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.Text;
+import io.raftd.protocol.wire.Response;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl member messages} prints what the nodes write to their own logs. */
+public final class MemberMessagesCommand extends Verb implements Callable<Integer> {
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    /** How long a node that hangs holds up the others' messages, unless --timeout is given. */
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Listing.Shape<NodeMessage> JSON =
+            new Listing.Shape<>("messages", List.of(), (json, message) -> message.json(json));
+
+    private final NodeArgument node = new NodeArgument();
+    private final TimeRangeOptions timeRange = new TimeRangeOptions();
+    private MessageLevel level = MessageLevel.INFO;
+    private int last = Integer.MAX_VALUE;
+    private boolean follow;
+    private int nameWidth = 1;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Show the nodes' own messages",
+                "These are the lines that raftd writes to stderr or to its --log-file, merged by"
+                        + " the nodes' clocks (UTC). Needs the role admin, but no quorum.",
+                "Each node keeps its newest 256 KiB of messages in memory until it ends, and as"
+                        + " much again at the level debug, whatever its --log-level is. The"
+                        + " command says if messages that you asked for are gone.");
+        node.describe(syntax, "all");
+        syntax.option("--level")
+                .label("LEVEL")
+                .about("show messages down to this level: error, warn, info (default) or debug")
+                .takes(MessageLevel.class, MessageLevel::parse, value -> level = value);
+        SharedOptions.last(syntax)
+                .about("show only the newest N messages")
+                .takes(Integer.class, SharedOptions::count, value -> last = value);
+        timeRange.describe(syntax);
+        SharedOptions.follow(syntax)
+                .about("keep printing new messages until you press Ctrl-C")
+                .flag(on -> follow = on);
+        syntax.examples(
+                "raftctl member messages n2 --last 20",
+                "raftctl member messages --level warn --since 1h",
+                "raftctl member messages --follow --level debug -o jsonl");
+    }
+
+    @Override
+    protected boolean waitsLong() {
+        return true;
+    }
+
+    @Override
+    public Integer call() {
+        checkOptions();
+        TimeRangeOptions.Span span =
+                timeRange.span(globals(), globals().machine().currentTimeMillis());
+        MessageCursors cursors = new MessageCursors(level);
+        Listing<NodeMessage> listing = globals().output().listing(JSON);
+        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "messages")) {
+            print(cursors.take(nodes.first(cursors.request())), span, last, listing);
+            while (follow) {
+                globals().pause(INTERVAL);
+                Map<String, Response> news =
+                        nodes.again(cursors.request(), globals().timeout(POLL_TIMEOUT));
+                print(cursors.take(news), span, Integer.MAX_VALUE, listing);
+            }
+            if (globals().format().isJson()) {
+                listing.end(json -> json.strings("missingNodes", nodes.missing()));
+            }
+            return 0;
+        }
+    }
+
+    private void checkOptions() {
+        if (follow && globals().format() == OutputFormat.JSON) {
+            throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
+        }
+        if (follow && timeRange.hasEnd()) {
+            throw Failure.usage("--follow cannot be used with --until").withNext("omit --follow");
+        }
+    }
+
+    private void print(
+            MessageCursors.Batch batch,
+            TimeRangeOptions.Span span,
+            int limit,
+            Listing<NodeMessage> listing) {
+        List<NodeMessage> all = batch.messages().stream()
+                .filter(message -> span.has(message.timeMs()))
+                .toList();
+        List<NodeMessage> shown = all.subList(Math.max(0, all.size() - limit), all.size());
+        long nowMs = globals().machine().currentTimeMillis();
+        long wantedFromMs = shown.size() < limit
+                ? span.from()
+                : shown.isEmpty() ? Long.MAX_VALUE : shown.get(0).timeMs();
+        batch.droppedUntilMs().forEach((id, untilMs) -> {
+            if (untilMs >= wantedFromMs) {
+                globals()
+                        .warn("some messages are missing: " + id + " has dropped those up to "
+                                + Text.clockWithMillis(untilMs, nowMs));
+            }
+        });
+        if (globals().format().isJson()) {
+            listing.add(shown);
+            return;
+        }
+        shown.forEach(message -> nameWidth = Math.max(nameWidth, message.node().length()));
+        for (NodeMessage message : shown) {
+            String time = globals().format() == OutputFormat.WIDE
+                    ? Text.time(message.timeMs())
+                    : Text.clockWithMillis(message.timeMs(), nowMs);
+            String padding = " ".repeat(nameWidth - message.node().length());
+            globals().output().write(message.text(time + " " + message.node() + padding));
+        }
+        globals().output().flush();
+    }
+}

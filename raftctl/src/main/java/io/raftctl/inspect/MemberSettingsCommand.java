@@ -1,0 +1,42 @@
+package io.raftctl.inspect;
+
+import io.raftctl.cli.NodeArgument;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftd.protocol.wire.Diagnose;
+import io.raftd.protocol.wire.Request;
+
+import java.util.concurrent.Callable;
+
+/** {@code raftctl member settings} prints the settings with which the nodes run. */
+public final class MemberSettingsCommand extends Verb implements Callable<Integer> {
+    private static final Request REQUEST = Request.newBuilder()
+            .setDiagnose(Diagnose.newBuilder().setSettingsOnly(true))
+            .build();
+
+    private final NodeArgument node = new NodeArgument();
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Show the nodes' settings side by side",
+                "Shows the values that are in force, and whether each comes from a flag, the"
+                        + " environment, the configuration file or a default. Those that differ"
+                        + " come first. Needs the role admin, but no quorum.",
+                "-o wide adds the settings without a value, and the file and line of each"
+                        + " setting. It also shows long values in full.");
+        node.describe(syntax, "all");
+        syntax.examples(
+                "raftctl member settings",
+                "raftctl member settings n2 -o wide",
+                "raftctl member settings -o json");
+    }
+
+    @Override
+    public Integer call() {
+        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "settings")) {
+            globals().output().print(SettingsDocument.of(nodes.first(REQUEST), nodes.missing()));
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.raftctl.inspect;
+
+import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.clients.NodeActivity;
+import io.raftctl.dashboard.view.Details;
+import io.raftctl.dashboard.view.NodeItem;
+import io.raftctl.diagnosis.Findings;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftctl.status.StatusDocument;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Step;
+
+import java.util.List;
+import java.util.Objects;
+
+/** The output of {@code raftctl member show}. */
+record NodeDocument(NodeItem item, SuggestedCommands commands) implements Document {
+    @Override
+    public void text(TextPage page) {
+        Details details = item.details();
+        int width = details.fields().stream()
+                .mapToInt(field -> field.name().length())
+                .max()
+                .orElse(0);
+        page.heading(details.title());
+        for (Details.Field field : details.fields()) {
+            String padding = " ".repeat(width + 2 - field.name().length());
+            page.line(field.name().isEmpty() ? "" : field.name() + padding + field.value());
+        }
+        List<String> problems = problems();
+        if (!problems.isEmpty()) {
+            page.line("");
+            problems.forEach(page::line);
+            page.next(commands.address(Step.run("doctor")));
+        }
+    }
+
+    /** Writes the keys that a node has in {@code status -o json}, and the rest of the page. */
+    @Override
+    public void json(Json json) {
+        StatusDocument.node(json, node());
+        Status status = Objects.requireNonNullElse(node().status(), Status.getDefaultInstance());
+        json.strings("alarms", status.getAlarmsList())
+                .strings("connectionProblems", status.getProblemsList())
+                .strings("problems", problems());
+        NodeActivity activity = item.dashboard().activities().nodes().get(item.key());
+        if (activity == null || !activity.now().hasProcess()) {
+            json.nothing("process");
+        } else {
+            json.object("process", () -> process(json, activity));
+        }
+    }
+
+    private static void process(Json json, NodeActivity activity) {
+        Activity.Process process = activity.now().getProcess();
+        json.put("cpuMsPerSecond", activity.processPerSecond(Activity.Process::getCpuMs))
+                .put("heapBytes", process.getHeapBytes())
+                .put("maxHeapBytes", process.getMaxHeapBytes())
+                .put("pauses", process.getPauses())
+                .put("pausedMs", process.getPausedMs())
+                .put("receivedBytesPerSecond", activity.perSecond(Activity::getReceivedBytes))
+                .put("sentBytesPerSecond", activity.perSecond(Activity::getSentBytes));
+    }
+
+    private NodeView node() {
+        return item.nodeState().view();
+    }
+
+    private List<String> problems() {
+        return new Findings(Objects.requireNonNull(item.dashboard().polled())).about(node().name());
+    }
+}
