@@ -11,6 +11,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.NameColumn;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import io.raftd.text.SystemErrors;
@@ -331,7 +332,8 @@ public final class Failure extends CodedException {
     /** Returns the escaped and indented lines that go below the message. */
     public List<String> explanation() {
         List<String> lines = new ArrayList<>();
-        endpoints.forEach(e -> lines.add("  " + e.endpoint() + "  " + e.cause()));
+        NameColumn names = NameColumn.of(endpoints.stream().map(Endpoint::endpoint));
+        endpoints.forEach(e -> lines.add("  " + names.pad(e.endpoint()) + "  " + e.cause()));
         details().forEach(detail -> lines.add("  " + detail));
         if (commandExit == CommandExit.NOT_STARTED) {
             lines.add(usualCode());

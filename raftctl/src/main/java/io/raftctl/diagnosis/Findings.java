@@ -6,6 +6,7 @@ import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
+import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
@@ -173,8 +174,9 @@ public record Findings(
     /** Reports that no node answers, with the error of each address. */
     private Finding noAnswer() {
         List<Step> steps = new ArrayList<>();
+        NameColumn addresses = NameColumn.of(view.nodes().stream().map(NodeView::address));
         for (NodeView node : view.nodes()) {
-            steps.add(Step.note(node.address() + "  " + node.error()));
+            steps.add(Step.note(addresses.pad(node.address()) + "  " + node.error()));
         }
         String message = "no node answers from here. The cluster may still serve others.";
         if (!view.nodes().isEmpty()

@@ -64,12 +64,9 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                 source,
                 event -> span.has(event.timeMs()) && event.kind().concernsElections());
         try (RemoteJournals journals = JournalSourceOptions.running(globals())) {
-            if (timeRange.hasBeginning()) {
-                stream.show(EventOrder.ordered(
-                        source.first(globals(), journals.next()).found()));
-            } else {
-                source.first(globals(), journals.skip());
-            }
+            Journals.Batch first = source.first(
+                    globals(), timeRange.hasBeginning() ? journals.next() : journals.skip());
+            stream.begin(first, EventOrder.ordered(first.found()));
             stream.follow(journals);
         }
     }

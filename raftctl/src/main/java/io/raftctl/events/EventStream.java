@@ -2,13 +2,17 @@ package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
+import io.raftd.names.EventType;
+import io.raftd.text.NameColumn;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Polls the event journals of running nodes and prints new events in order, until interrupted. */
 final class EventStream {
@@ -26,11 +30,18 @@ final class EventStream {
         this.globals = globals;
         this.source = source;
         this.shown = shown;
-        this.listing = globals.output()
-                .listing(EventRows.shape(List.of(), globals.console().columns()));
+        this.listing = EventRows.listing(globals);
     }
 
-    void show(List<NodeEvent> ordered) {
+    /** Prints the past events, in columns that are wide enough for all nodes and types. */
+    void begin(Journals.Batch first, List<NodeEvent> ordered) {
+        Stream<String> unread = first.unread().stream().map(Unread::node);
+        listing.reserve("NODE", NameColumn.of(Stream.concat(first.read().stream(), unread)));
+        listing.reserve("TYPE", NameColumn.of(EventType.words().stream()));
+        show(ordered);
+    }
+
+    private void show(List<NodeEvent> ordered) {
         List<NodeEvent> rows = ordered.stream().filter(shown).toList();
         if (!rows.isEmpty()) {
             listing.add(rows);

@@ -77,7 +77,8 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
         checkOptions();
         TimeRangeOptions.Span span = timeRange.span(globals(), System.currentTimeMillis());
         try (Journals journals = source.open(globals())) {
-            List<NodeEvent> found = source.first(globals(), journals.next()).found();
+            Journals.Batch first = source.first(globals(), journals.next());
+            List<NodeEvent> found = first.found();
             String id = nodeAmong(found);
             Predicate<NodeEvent> shown = event -> span.has(event.timeMs())
                     && (id == null || id.equals(event.node()))
@@ -87,12 +88,10 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
             List<NodeEvent> rows = all.subList(Math.max(0, all.size() - last), all.size());
             if (follow) {
                 EventStream stream = new EventStream(globals(), "--follow", source, shown);
-                stream.show(rows);
+                stream.begin(first, rows);
                 stream.follow(journals);
             }
-            Listing<NodeEvent> listing = globals()
-                    .output()
-                    .listing(EventRows.shape(rows, globals().console().columns()));
+            Listing<NodeEvent> listing = EventRows.listing(globals());
             listing.add(rows);
             listing.end();
             return 0;

@@ -54,7 +54,7 @@ final class JournalSourceOptions {
      * Otherwise prints any warnings.
      */
     Journals.Batch first(Globals globals, Journals.Batch batch) {
-        if (batch.read() == 0) {
+        if (batch.read().isEmpty()) {
             throw new Failure(
                             ErrorCode.UNREACHABLE,
                             "cannot read the events of any node",

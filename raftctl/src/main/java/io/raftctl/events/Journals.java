@@ -13,11 +13,11 @@ interface Journals extends Closeable {
      * batches from running nodes have only new events.
      *
      * @param found the events, unordered
-     * @param read the number of journals that were read, including those without new events
+     * @param read the nodes or directories whose journals were read, even without new events
      * @param unread the journals that could not be read at all
      * @param flaws descriptions of any damage in the journals that were read
      */
-    record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<Flaw> flaws) {
+    record Batch(List<NodeEvent> found, List<String> read, List<Unread> unread, List<Flaw> flaws) {
         /** Returns false if this node's journal is known to be missing from the batch. */
         boolean hasRead(String node) {
             return unread.stream().noneMatch(journal -> journal.name().equals(node));

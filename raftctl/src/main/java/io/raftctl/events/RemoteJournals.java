@@ -78,7 +78,7 @@ final class RemoteJournals implements Journals {
         timeout = laterTimeout;
         // A node that has moved is also asked at its old address.
         unread.removeIf(journal -> read.contains(journal.node()));
-        return new Batch(found, read.size(), unread, flaws);
+        return new Batch(found, read, unread, flaws);
     }
 
     /**

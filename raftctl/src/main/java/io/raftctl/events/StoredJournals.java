@@ -16,16 +16,18 @@ record StoredJournals(List<Path> directories) implements Journals {
     @Override
     public Batch next() {
         List<NodeEvent> found = new ArrayList<>();
+        List<String> read = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
         for (Path directory : directories) {
             try {
                 read(directory, found, flaws);
+                read.add(directory.toString());
             } catch (DirectoryException | DamageException e) {
                 unread.add(new Unread("", directory.toString(), String.valueOf(e.getMessage())));
             }
         }
-        return new Batch(found, directories.size() - unread.size(), unread, flaws);
+        return new Batch(found, read, unread, flaws);
     }
 
     private static void read(Path directory, List<NodeEvent> found, List<Flaw> flaws) {

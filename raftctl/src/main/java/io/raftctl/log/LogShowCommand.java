@@ -19,7 +19,9 @@ import io.raftctl.output.OutputFormat;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.LogStatsResult;
+import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
@@ -248,6 +251,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         Status status = log.status();
         if (!status.getLeader().isEmpty()) {
             rows.decoder.led(status.getTerm(), status.getLeader());
+        }
+        if (follow) {
+            Stream<MemberInfo> members = Stream.concat(
+                    status.getVotersList().stream(), status.getLearnersList().stream());
+            rows.listing.reserve("LEADER", NameColumn.of(members.map(MemberInfo::getNode)));
         }
         rows.next = first;
         print(log, rows, end, stats);

@@ -1,5 +1,7 @@
 package io.raftctl.output;
 
+import io.raftd.text.NameColumn;
+
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,6 +34,14 @@ public final class Listing<T> {
     /** Cuts the last cell of each row of a table, so that the row fits into this many columns. */
     public void cutTo(ToIntFunction<T> width) {
         table.cutTo(width);
+    }
+
+    /**
+     * Makes a column wide enough for names that later batches may have. A row that is printed
+     * cannot be widened, so call this before the first batch.
+     */
+    public void reserve(String header, NameColumn names) {
+        table.reserve(header, names.width());
     }
 
     /** Prints a batch of rows and flushes the output. */

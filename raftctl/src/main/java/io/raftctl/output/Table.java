@@ -53,6 +53,14 @@ final class Table<T> {
         headersDone = true;
     }
 
+    void reserve(String header, int width) {
+        for (int c = 0; c < widths.length; c++) {
+            if (columns.get(c).header().equals(header)) {
+                widths[c] = Math.max(widths[c], width);
+            }
+        }
+    }
+
     void cutTo(ToIntFunction<T> width) {
         lineWidth = width;
     }

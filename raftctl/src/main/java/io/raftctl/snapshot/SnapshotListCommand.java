@@ -24,6 +24,7 @@ import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.File;
@@ -157,6 +158,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
             List<NodeView> nodes =
                     name == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, name));
             Listing<Row> listing = globals().output().listing(Row.SHAPE);
+            listing.reserve("NODE", NameColumn.of(nodes.stream().map(NodeView::name)));
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(

@@ -16,6 +16,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.text.NameColumn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
@@ -76,6 +77,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
             }
             Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
             if (all) {
+                listing.reserve("NODE", NameColumn.of(nodes.stream().map(NodeView::name)));
                 takeAll(probe, view, listing);
             } else {
                 listing.add(List.of(take(probe, nodes.get(0))));

@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.protocol.ErrorCode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,5 +49,13 @@ class CommandRunnerTest {
 
     private static CommandLine parser(String... args) {
         return Cli.RUNNER.parser(new Cli().globals(), List.of(args));
+    }
+
+    @Test
+    void causesOfEndpointsLineUp() {
+        List<Failure.Endpoint> endpoints = List.of(
+                new Failure.Endpoint("a:1", "refused"), new Failure.Endpoint("berlin:1", "silent"));
+        assertThat(new Failure(ErrorCode.UNREACHABLE, "no node answers", endpoints).explanation())
+                .startsWith("  a:1       refused", "  berlin:1  silent");
     }
 }

@@ -43,7 +43,12 @@ public final class FakeCluster implements Closeable {
     private String timeout = "20s";
 
     public FakeCluster() {
-        List.of("n1", "n2", "n3").forEach(id -> start(id, 1, 0));
+        this(List.of("n1", "n2", "n3"));
+    }
+
+    /** Starts voters with these ids, among which is the leader n1. */
+    public FakeCluster(List<String> ids) {
+        ids.forEach(id -> start(id, 1, 0));
         members = new FakeMembers(nodes.stream().map(FakeNode::info).toList(), this::lag);
         on(
                 Request.OpCase.STATUS,

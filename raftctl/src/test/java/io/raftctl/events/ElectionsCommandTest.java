@@ -279,6 +279,29 @@ class ElectionsCommandTest {
         assertThat(types(result)).hasSize(11).endsWith("config_changed", "snapshot_taken");
     }
 
+    @Test
+    void followedEventsLineUpWithLongerNamesAndTypesThatComeLater() {
+        try (FakeCluster unequal = new FakeCluster(List.of("n1", "berlin-2"))) {
+            FakeJournals later = new FakeJournals(unequal);
+            later.event("n1", 1, 2, "started");
+            AtomicInteger polls = new AtomicInteger();
+            later.asked = node -> {
+                if (!node.id().equals("n1") && polls.incrementAndGet() > 1) {
+                    later.event(node.id(), 9000, 2, "snapshot_taken", "index=4");
+                }
+            };
+            List<String> lines = new ClosingStream(3)
+                    .run(unequal.cli(), "events", "--follow")
+                    .out()
+                    .lines()
+                    .toList();
+            assertThat(lines.get(2).indexOf("snapshot_taken"))
+                    .isEqualTo(lines.get(0).indexOf("TYPE"));
+            assertThat(lines.get(2).indexOf("up to index"))
+                    .isEqualTo(lines.get(0).indexOf("DETAIL"));
+        }
+    }
+
     private Path stored(String node, JournalEvent... events) throws IOException {
         Path directory = temp.resolve(node);
         JournalDirectory journal = new JournalDirectory(

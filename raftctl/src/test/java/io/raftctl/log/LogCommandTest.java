@@ -12,6 +12,7 @@ import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Status;
 import io.raftd.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -149,6 +150,27 @@ class LogCommandTest {
         assertThat(followed("--follow")).containsExactly("1", "2", "3", "4", "5");
         assertThat(followed("--follow", "--last", "2")).containsExactly("4", "5");
         assertThat(followed("--follow", "--from", "5")).containsExactly("5");
+    }
+
+    @Test
+    void followLeavesSpaceForTheNameOfAnyLeader() {
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            Status.Builder status = node.status();
+            status.addLearnersBuilder().setNode("node-frankfurt-2").setDisk(status.getDisk());
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+        AtomicLong polls = new AtomicLong();
+        cluster.on(
+                OpCase.LOG_STATS,
+                (node, request, body) -> polls.incrementAndGet() > 1
+                        ? Answer.failed(ErrorCode.CORRUPT, "enough")
+                        : Answer.of(Response.newBuilder()
+                                .setLogStats(LogStatsResult.newBuilder()
+                                        .setFirstIndex(1)
+                                        .setLastIndex(5)
+                                        .setCommitIndex(5))));
+        assertThat(cluster.cli().run("log", "show", "--follow", "--node", "n1").out())
+                .startsWith("INDEX  TERM  LEADER            COMMITTED");
     }
 
     /**

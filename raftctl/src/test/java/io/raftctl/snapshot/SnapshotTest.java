@@ -23,6 +23,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code raftctl snapshot take}, {@code list}, {@code inspect} and {@code verify}. */
 class SnapshotTest {
@@ -288,6 +290,17 @@ class SnapshotTest {
             assertThat(result.err()).startsWith("raftctl: " + dir + "/none does not exist\n");
             assertThat(new Cli().run("snapshot", verb, dir.toString()).exit()).isEqualTo(7);
             assertThat(new Cli().run("snapshot", verb).exit()).isEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"snapshot list", "snapshot take --all"})
+    void rowsLineUpWhateverTheLengthOfTheNames(String line) {
+        try (FakeCluster unequal = new FakeCluster(List.of("n1", "berlin-2", "n3"))) {
+            FakeSnapshots unused = new FakeSnapshots(unequal, SAMPLE);
+            assertThat(unequal.cli().run(line.split(" ")).out().lines())
+                    .hasSize(4)
+                    .allMatch(row -> row.matches("[\\w -]{8}  (INDEX|5) .*"));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
+import io.raftd.text.NameColumn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -101,7 +102,10 @@ public final class ElectionNarrator {
             return new Passage(request.timeMs(), campaign.headline(), List.of());
         }
         List<String> details = new ArrayList<>();
-        campaign.answers().forEach(each -> details.add(each.voter() + "  " + campaign.words(each)));
+        NameColumn names = NameColumn.of(campaign.answers().stream().map(Campaign.Ballot::voter));
+        for (Campaign.Ballot ballot : campaign.answers()) {
+            details.add(names.pad(ballot.voter()) + "  " + campaign.words(ballot));
+        }
         details.add(campaign.missing(running));
         if (!details.equals(told.put(request.node(), details))) {
             return new Passage(request.timeMs(), campaign.headline(), details);

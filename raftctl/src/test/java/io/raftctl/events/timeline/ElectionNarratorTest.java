@@ -97,4 +97,14 @@ class ElectionNarratorTest {
         assertThat(campaign.missing(List.of("n1", "n2")::contains))
                 .endsWith("Check its links to n1 and n2.");
     }
+
+    @Test
+    void answersOfVotersWithUnequalNamesLineUp() {
+        List<String> voters = List.of("a", "n3", "node-frankfurt-2");
+        journals.event("n1", "config_changed", 1, "index", 2, "voters", voters);
+        asks(1);
+        asks(2);
+        assertThat(story("n3"))
+                .contains("a                 no answer", "node-frankfurt-2  no answer");
+    }
 }
