@@ -22,7 +22,8 @@ final class ForeignCommands {
      * The left side of a row lists what a user may type. The arrow {@code =>} means that the input
      * is unambiguous, so raftctl runs the right side. The arrow {@code ?>} means that raftctl only
      * prints the right side as advice. The first row that matches wins. A placeholder in braces
-     * takes an argument of the user.
+     * takes an argument of the user. A left side that ends in {@code ID} matches only a line with
+     * exactly one argument, and its verb may be one of ours that takes no node.
      */
     private static final String TABLE = """
         get nodes                   ?> raftctl member list | for the key: raftctl kv get nodes
@@ -49,11 +50,21 @@ final class ForeignCommands {
         login                       ?> raftctl --user NAME status
         join                        ?> raftctl member add {ID} {HOST:PORT}
         leave, force-leave, operator raft remove-peer ?> raftctl member remove {ID}
+        start, member start ?> on the node's host: systemctl start raftd, or raftd start \
+        | in the playground: raftctl playground start {ID}
+        stop, member stop ?> raftctl member can-stop {ID} \
+        | then on its host: systemctl stop raftd, or raftd stop --data DIR \
+        | in the playground: raftctl playground kill {ID}
+        member restart ?> raftctl member can-stop {ID} | then on its host: systemctl restart raftd
+        elect ID, leader elect      ?> to make a node the leader: raftctl leader transfer {ID}
         drain, cordon               ?> raftctl member can-stop {ID}
         cluster status, cluster info, cluster-info, endpoint status, info => status
         cluster health, cluster-health, endpoint health => health
         endpoint hashkv             ?> raftctl log compare
         move-leader, transfer-leader, operator raft transfer-leader => leader transfer
+        describe ID, describe node ID, show ID, status ID ?> raftctl member show {ID}
+        settings ID                 ?> raftctl member settings {ID}
+        settings                    ?> raftctl member settings
         cluster, endpoint, operator, describe, show ?> raftctl status -o wide
         is-active                   ?> raftctl health | on the node's host: raftd status --data DIR
         list-locks                  => locks
@@ -65,7 +76,9 @@ final class ForeignCommands {
         compaction                  => kv compact
         compact                     ?> raftctl kv compact {REVISION}
         defrag                      ?> raftctl snapshot take --all
-        logs, monitor               ?> raftctl events | for the Raft log: raftctl log show
+        logs ID, messages ID ?> raftctl member messages {ID} | for the Raft log: raftctl log show
+        logs, messages, monitor ?> raftctl member messages \
+        | for elections and changes: raftctl events | for the Raft log: raftctl log show
         watch                       ?> raftctl kv watch {PREFIX} | for the nodes: raftctl dashboard
         top                         ?> raftctl dashboard
         check perf                  ?> raftctl bench put
@@ -126,13 +139,17 @@ final class ForeignCommands {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(.*?)}");
 
     /** Some verbs (subcommand names) followed by an option. Either part may be empty. */
-    private record Phrase(List<String> verbs, String option) {
+    private record Phrase(List<String> verbs, String option, boolean takesId) {
         static Phrase of(String text) {
             List<String> words = List.of(text.split(" "));
-            int last = words.size() - 1;
-            return words.get(last).startsWith("-")
-                    ? new Phrase(words.subList(0, last), words.get(last))
-                    : new Phrase(words, "");
+            List<String> before = words.subList(0, words.size() - 1);
+            String last = words.get(before.size());
+            if (last.equals("ID")) {
+                return new Phrase(before, "", true);
+            }
+            return last.startsWith("-")
+                    ? new Phrase(before, last, false)
+                    : new Phrase(words, "", false);
         }
     }
 
@@ -172,6 +189,12 @@ final class ForeignCommands {
         return Stream.of(habit.answer.split(" \\| "))
                 .map(text -> filled(text, certain ? arguments : List.of()))
                 .toList();
+    }
+
+    /** Returns the advice for a node's id after a verb that takes none, or an empty list. */
+    static List<String> adviceForId(TypedLine line) {
+        Habit habit = find(line, "");
+        return habit != null && habit.typed.takesId ? advice(line, "") : List.of();
     }
 
     /** Puts the user's own arguments into a command, if there is one for each placeholder. */
@@ -220,7 +243,7 @@ final class ForeignCommands {
         }
         Habit habit = find(line, option);
         Phrase ours = habit == null
-                ? new Phrase(List.of(), TypedLine.name(option))
+                ? new Phrase(List.of(), TypedLine.name(option), false)
                 : Phrase.of(habit.answer);
         if (habit != null && !habit.runs) {
             return null;
@@ -261,6 +284,7 @@ final class ForeignCommands {
         for (Habit habit : HABITS) {
             Phrase typed = habit.typed;
             if (Collections.indexOfSubList(line.words(), typed.verbs) == 0
+                    && (!typed.takesId || line.words().size() == typed.verbs.size() + 1)
                     && (typed.option.equals(option)
                             || typed.option.equals(TypedLine.name(option)))) {
                 return habit;

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftd.text.NameColumn;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -156,6 +157,9 @@ public final class HelpText {
         text.append('\n');
         sections.forEach((heading, names) ->
                 wrap(heading + " ".repeat(width - heading.length()), String.join(", ", names)));
+        wrap(
+                new NameColumn(width).pad("Run a node"),
+                "on its host: raftd start, raftd stop, raftd --help");
         if (globalOptions) {
             options(GLOBAL_OPTIONS, spec.options());
         }

@@ -175,16 +175,21 @@ final class UsageErrors {
                     .withNext(help());
         }
         List<String> names = args.stream().map(UsageErrors::name).toList();
-        return Failure.usage(Phrases.and(names) + (names.size() == 1 ? " is" : " are") + " missing")
-                .withNext(usage());
+        List<String> next = new ArrayList<>(List.of(usage()));
+        next.addAll(ForeignCommands.adviceForId(line));
+        return failure(
+                Phrases.and(names) + (names.size() == 1 ? " is" : " are") + " missing", next);
     }
 
     private Failure unexpectedArgument(String word) {
-        List<String> next = new ArrayList<>(List.of(usage()));
-        next.add(
-                takes("VALUE")
-                        ? "put quotes around a value that contains spaces"
-                        : "for its options: " + help());
+        List<String> next = ForeignCommands.adviceForId(line);
+        if (next.isEmpty()) {
+            next = List.of(
+                    usage(),
+                    takes("VALUE")
+                            ? "put quotes around a value that contains spaces"
+                            : "for its options: " + help());
+        }
         return failure("unexpected argument '" + word + "'", next);
     }
 

@@ -24,7 +24,8 @@ final class KvDuCommand extends Verb implements Callable<Integer> {
                 "Show which prefixes fill the store",
                 "Adds up the keys below PREFIX as far as their next '/', and lists the"
                         + " largest branch first. A size counts the bytes of keys and values."
-                        + " The quota counts some more for each key.");
+                        + " The state in 'raftctl status' is larger. It is the memory that a node"
+                        + " needs for them, and for leases and clients' sessions.");
         syntax.optionalParameter("PREFIX")
                 .about("add up only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);
@@ -48,7 +49,9 @@ final class KvDuCommand extends Verb implements Callable<Integer> {
         if (branches.isEmpty()) {
             KvCommand.explainNoMatch(globals(), prefix, List.of());
         } else if (!globals().format().isJson()) {
-            globals().say(Phrases.count(total.keys(), "key") + ", " + Phrases.size(total.bytes()));
+            globals()
+                    .say(Phrases.count(total.keys(), "key") + ", " + Phrases.size(total.bytes())
+                            + " of keys and values");
         }
         return 0;
     }

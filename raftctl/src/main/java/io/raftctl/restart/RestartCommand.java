@@ -99,6 +99,9 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         List<String> typed = globals().invocation().arguments();
+        if (!typed.contains("--") && words.size() == 1 && !words.get(0).contains("/")) {
+            throw notForOneNode(words.get(0));
+        }
         if (typed.indexOf("--") != typed.size() - words.size() - 1) {
             throw Failure.usage("cannot tell where the command begins")
                     .withNext("write all options, then --, then the command");
@@ -248,6 +251,18 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         line.addAll(List.of("--since", Text.time(sinceMs == null ? nowMs : sinceMs), "--"));
         line.addAll(words);
         return Step.run(line);
+    }
+
+    /** A single word without {@code --} is more likely a node than a program. */
+    private static Failure notForOneNode(String id) {
+        return Failure.usage("restart takes the command that restarts any node, not '" + id + "'")
+                .withNext(
+                        Step.note("for one node:").command("member", "can-stop", id),
+                        Step.note("then on its host: systemctl restart raftd"),
+                        Step.note("in the playground, kill and start it:")
+                                .command("playground", "kill", id),
+                        Step.note("for all nodes, put -- before the command:")
+                                .command("restart", "--help"));
     }
 
     private void report(RestartedNode node, int width) {

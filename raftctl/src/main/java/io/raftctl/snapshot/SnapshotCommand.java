@@ -13,7 +13,7 @@ public final class SnapshotCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Save all keys to a file and restore them",
+                "Save and restore backups; take and install snapshots",
                 "Use the verbs 'save' and 'restore' for backups.",
                 "Nodes also keep snapshots of their own, so that they can shorten their logs.",
                 "Use 'take', 'list' and 'install' for the nodes' own snapshots.");

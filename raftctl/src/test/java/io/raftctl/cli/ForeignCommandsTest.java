@@ -97,9 +97,49 @@ class ForeignCommandsTest {
         rm -r app/             | next: raftctl kv del KEY
         backup --data-dir n1   | next: raftctl snapshot save FILE
         drain                  | next: raftctl member can-stop ID
+        logs                   | next: raftctl member messages
+        logs n1                | next: raftctl member messages n1
+        messages n1            | next: raftctl member messages n1
+        describe n1            | next: raftctl member show n1
+        describe node n1       | next: raftctl member show n1
+        status n1              | next: raftctl member show n1
+        settings               | next: raftctl member settings
+        settings n1            | next: raftctl member settings n1
         """)
     void adviceHasTheUsersOwnArguments(String typed, String advice) {
         assertThat(new Cli().run(typed.split(" ")).err()).contains(advice + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        start n3         | raftd start
+        start n3         | raftctl playground start n3
+        stop n3          | raftctl member can-stop n3
+        stop n3          | raftd stop
+        member stop n3   | raftctl playground kill n3
+        restart n3       | raftctl member can-stop n3
+        restart n3       | systemctl restart raftd
+        member restart a | raftctl member can-stop a
+        elect n2         | raftctl leader transfer n2
+        elect n2         | raftctl elect LOCK -- CMD...
+        leader elect n2  | raftctl leader transfer n2
+        """)
+    void commandForOneNodeLeadsToWhatDoesIt(String typed, String advice) {
+        Cli.Result result = new Cli().run(typed.split(" "));
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains(advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"elect", "lock n2", "restart echo {id}", "lease show n2"})
+    void otherMistakesGetNoAdviceForOneNode(String typed) {
+        assertThat(new Cli().run(typed.split(" ")).err())
+                .doesNotContain("leader transfer", "can-stop", "kv put");
+    }
+
+    @Test
+    void helpMentionsTheDaemonAndTheSnapshotsOfNodes() {
+        assertThat(new Cli().run("help").out()).contains("raftd start", "take and install");
     }
 
     @Test

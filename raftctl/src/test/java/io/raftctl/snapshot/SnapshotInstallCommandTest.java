@@ -293,4 +293,12 @@ class SnapshotInstallCommandTest {
                 .contains("n3 cannot receive it: Permission denied")
                 .doesNotContain("timeout");
     }
+
+    @ParameterizedTest
+    @CsvSource({"snapshot install n2 --force --dry-run", "snapshot install n2 --dry-run"})
+    void dryRunSaysThatOlderSnapshotsAreDeleted(String line) {
+        assertThat(cluster.cli().run(line.split(" ")).out())
+                .contains("n2 then deletes its older snapshots, also those in its archive.");
+        assertThat(asked).isEmpty();
+    }
 }
