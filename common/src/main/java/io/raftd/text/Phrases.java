@@ -53,9 +53,14 @@ public final class Phrases {
         return scaled(bytes, unit) + " " + SIZES[unit];
     }
 
-    /** Returns progress such as "168 of 390 MiB". */
+    /**
+     * Returns a part of a total, such as "168 of 390 MiB" or "25 KiB of 2.2 GiB". The part has the
+     * same number as in {@link #size}.
+     */
     public static String sizeOf(long bytes, long total) {
-        return scaled(bytes, sizeUnit(total)) + " of " + size(total);
+        int unit = sizeUnit(total);
+        return (bytes == 0 || sizeUnit(bytes) == unit ? scaled(bytes, unit) : size(bytes)) + " of "
+                + size(total);
     }
 
     private static int sizeUnit(long bytes) {

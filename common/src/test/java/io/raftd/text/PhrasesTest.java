@@ -19,6 +19,8 @@ class PhrasesTest {
         assertThat(LongStream.of(0, 1014, 1126, 1 << 20, 78L << 30).mapToObj(Phrases::size))
                 .containsExactly("0 B", "1014 B", "1.1 KiB", "1 MiB", "78 GiB");
         assertThat(Phrases.sizeOf(168 << 20, 390 << 20)).isEqualTo("168 of 390 MiB");
+        assertThat(Phrases.sizeOf(25 << 10, 2L << 30)).isEqualTo("25 KiB of 2 GiB");
+        assertThat(Phrases.sizeOf(0, 2L << 30)).isEqualTo("0 of 2 GiB");
     }
 
     @Test

@@ -111,6 +111,7 @@ final class RecordingCodec {
         return log == null ? List.of() : log.marks();
     }
 
+    /** Leaves out the values, so that a recording can be shared. */
     private static void line(Json json, Line line) {
         json.put("index", line.index())
                 .put("term", line.term())
@@ -118,7 +119,8 @@ final class RecordingCodec {
                 .put("sizeBytes", line.sizeBytes())
                 .put("timeMs", line.timeMs())
                 .put("summary", line.summary())
-                .put("crc", line.crc());
+                .put("crc", line.crc())
+                .put("by", line.by());
     }
 
     private static String base64(byte[] bytes) {
@@ -248,7 +250,9 @@ final class RecordingCodec {
                     line.number("sizeBytes"),
                     line.number("timeMs"),
                     line.string("summary"),
-                    (int) line.number("crc")));
+                    (int) line.number("crc"),
+                    line.has("by") ? line.stringOrNull("by") : null,
+                    null));
         }
         return lines;
     }

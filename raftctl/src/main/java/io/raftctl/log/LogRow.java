@@ -106,7 +106,7 @@ record LogRow(LogEntry entry, @Nullable Boolean committed, long count) {
     }
 
     private static String text(Operation op) {
-        return (op.branch() != null && op.branch().endsWith("else") ? "else " : "")
+        return (op.isElse() ? "else " : "")
                 + op.op() + " " + Text.printable(op.key())
                 + (op.end() == null ? "" : "...")
                 + (op.detail().isEmpty() ? "" : " " + op.detail())

@@ -1,6 +1,7 @@
 package io.raftctl.log;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last entries of a node's log, as the dashboard shows them.
@@ -18,6 +19,8 @@ public record LogTail(long commitIndex, List<Line> lines, List<Line> marks) {
      * @param timeMs the creation time by the leader's clock, in milliseconds since the epoch
      * @param crc a checksum over this entry and all earlier entries. Two logs with the same
      *     checksum at an index are therefore equal up to that index.
+     * @param by the printable name of its caller, or null if the log does not say
+     * @param values null in a recording, which has no values
      */
     public record Line(
             long index,
@@ -26,7 +29,9 @@ public record LogTail(long commitIndex, List<Line> lines, List<Line> marks) {
             long sizeBytes,
             long timeMs,
             String summary,
-            int crc) {}
+            int crc,
+            @Nullable String by,
+            @Nullable EntryValues values) {}
 
     public LogTail {
         lines = List.copyOf(lines);

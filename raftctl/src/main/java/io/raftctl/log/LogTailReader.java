@@ -37,7 +37,7 @@ public final class LogTailReader {
     private static final int PAST_BYTES = 8 << 20;
 
     private static final int PAGE_BYTES = 256 << 10;
-    private static final int MAX_SUMMARY_LENGTH = 160;
+    private static final int MAX_TEXT_LENGTH = 160;
 
     private final ClusterProbe probe;
     private final Duration timeout;
@@ -199,17 +199,23 @@ public final class LogTailReader {
     }
 
     private static Line line(LogEntry entry) {
-        String summary = Text.printable(entry.description().getBytes(StandardCharsets.UTF_8));
+        String by = entry.by();
         return new Line(
                 entry.index(),
                 entry.term(),
                 entry.type(),
                 entry.sizeBytes(),
                 entry.timeMs(),
-                summary.codePointCount(0, summary.length()) <= MAX_SUMMARY_LENGTH
-                        ? summary
-                        : summary.substring(0, summary.offsetByCodePoints(0, MAX_SUMMARY_LENGTH))
-                                + "...",
-                entry.crc());
+                printable(entry.description()),
+                entry.crc(),
+                by == null ? null : printable(by),
+                EntryValues.of(entry));
+    }
+
+    private static String printable(String text) {
+        String line = Text.printable(text.getBytes(StandardCharsets.UTF_8));
+        return line.codePointCount(0, line.length()) <= MAX_TEXT_LENGTH
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, MAX_TEXT_LENGTH)) + "...";
     }
 }

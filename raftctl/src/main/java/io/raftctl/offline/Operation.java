@@ -36,6 +36,11 @@ public record Operation(
         return all;
     }
 
+    /** Returns whether it runs only if the conditions of its transaction do not hold. */
+    public boolean isElse() {
+        return branch != null && branch.endsWith("else");
+    }
+
     /** Returns whether this is the condition that the key was last written before the revision. */
     public boolean isWrittenBefore(byte[] other, long revision) {
         return op.equals("if")

@@ -11,6 +11,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockOwner;
 import io.raftctl.lock.LockQueue;
 import io.raftctl.lock.LockSurvey;
+import io.raftctl.log.EntryValues;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
 import io.raftd.client.view.Sighting;
@@ -104,8 +105,16 @@ class RecordingTest {
         return new LogTail(
                 to - 1,
                 LongStream.rangeClosed(from, to)
-                        .mapToObj(i ->
-                                new Line(i, 2, "command", 40, 5, "put kéy", (int) (-i * 77 - salt)))
+                        .mapToObj(i -> new Line(
+                                i,
+                                2,
+                                "command",
+                                40,
+                                5,
+                                "put kéy",
+                                (int) (-i * 77 - salt),
+                                i % 2 == 0 ? "alice" : null,
+                                null))
                         .toList(),
                 List.of());
     }
@@ -343,5 +352,19 @@ class RecordingTest {
                         .map(new RecordingCodec()::read)
                         .map(poll -> poll.logs().get("n1")))
                 .containsExactlyElementsOf(tails);
+    }
+
+    @Test
+    void hasTheCallersOfEntriesButNoValues() {
+        EntryValues values = new EntryValues(
+                List.of(new EntryValues.Value("k", false, ByteString.copyFromUtf8("secret"), 6)),
+                true);
+        Line line = new Line(1, 2, "command", 40, 5, "put k", 7, "alice", values);
+        Map<String, LogTail> logs = Map.of("n1", new LogTail(1, List.of(line), List.of(line)));
+        String written = new RecordingCodec()
+                .write(Poll.of(null, 0, List.of(), List.of(), logs, null, TrialRead.NO_PROBLEM));
+        assertThat(written).doesNotContain("secret", "value");
+        assertThat(new RecordingCodec().read(written).logs().get("n1").lines())
+                .containsExactly(new Line(1, 2, "command", 40, 5, "put k", 7, "alice", null));
     }
 }

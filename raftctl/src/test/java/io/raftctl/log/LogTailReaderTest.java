@@ -2,11 +2,13 @@ package io.raftctl.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.log.EntryValues.Value;
 import io.raftctl.log.LogTail.Line;
 import io.raftctl.offline.SampleLog;
 import io.raftd.protocol.ErrorCode;
@@ -21,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
@@ -213,5 +216,23 @@ class LogTailReaderTest {
         Awaitility.await()
                 .untilAsserted(() ->
                         assertThat(tail().marks()).extracting(Line::index).containsExactly(1L, 2L));
+    }
+
+    private EntryValues valuesOf(String value) {
+        last = log.put("k\u001b", value).lastIndex();
+        List<Line> lines = tail().lines();
+        return Objects.requireNonNull(lines.get(lines.size() - 1).values());
+    }
+
+    @Test
+    void lineKeepsTheStartOfItsValueInWholeCharacters() {
+        assertThat(valuesOf("blue"))
+                .isEqualTo(new EntryValues(
+                        List.of(new Value("k\\x1b", false, ByteString.copyFromUtf8("blue"), 4)),
+                        true));
+        EntryValues cut = valuesOf("€".repeat(2000));
+        assertThat(cut.isComplete()).isFalse();
+        assertThat(cut.values().get(0).start().toStringUtf8()).isEqualTo("€".repeat(1365));
+        assertThat(cut.values().get(0).bytes()).isEqualTo(6000);
     }
 }

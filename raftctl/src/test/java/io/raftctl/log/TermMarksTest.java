@@ -14,7 +14,7 @@ class TermMarksTest {
     private int reads;
 
     private static Line line(long index, LongUnaryOperator terms) {
-        return new Line(index, terms.applyAsLong(index), "command", 60, 0, "", 0);
+        return new Line(index, terms.applyAsLong(index), "command", 60, 0, "", 0, null, null);
     }
 
     /** Polls a log often enough to finish the search. */

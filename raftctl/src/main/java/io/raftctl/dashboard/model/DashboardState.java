@@ -65,9 +65,6 @@ public record DashboardState(
     public static final int EVENTS = 2000;
     public static final int SAMPLES = 700;
 
-    /** A smaller difference between clocks may be an error of measurement, and is ignored. */
-    private static final long MIN_SKEW_MS = 1000;
-
     /** The frequent events that neither begin nor end an interval of the history. */
     private static final Set<EventType> ROUTINE =
             Set.of(EventType.ACCESS, EventType.SLOW_WRITE, EventType.SNAPSHOT_TAKEN);
@@ -117,11 +114,8 @@ public record DashboardState(
     /** Converts a time from a node's clock to that of this machine. */
     long localMs(String clock, long timeMs) {
         for (NodeState node : nodes) {
-            Long aheadMs = node.view().clockOffsetMs();
-            if (aheadMs != null
-                    && Math.abs(aheadMs) >= MIN_SKEW_MS
-                    && node.name().equals(clock)) {
-                return timeMs - aheadMs;
+            if (node.aheadMs() != 0 && node.name().equals(clock)) {
+                return timeMs - node.aheadMs();
             }
         }
         return timeMs;

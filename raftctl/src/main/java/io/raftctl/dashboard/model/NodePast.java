@@ -67,7 +67,7 @@ record NodePast(long startMs, Activity.Series series) {
                 : new PerformanceSample(
                         timeMs,
                         null,
-                        furthest.rate(furthest.series.getCommitIndexList()),
+                        furthest.writeRate(),
                         known(writeP99Us),
                         null,
                         0,
@@ -87,7 +87,19 @@ record NodePast(long startMs, Activity.Series series) {
         }
 
         double rate(List<Long> counter) {
-            return Math.max(0, counter.get(end) - counter.get(end - 1)) * 1000.0 / ms();
+            return Math.max(0, rise(counter)) * 1000.0 / ms();
+        }
+
+        double writeRate() {
+            Long revisions =
+                    end < series.getRevisionCount() ? (Long) rise(series.getRevisionList()) : null;
+            return PerformanceSample.writes(rise(series.getCommitIndexList()), revisions)
+                    * 1000.0
+                    / ms();
+        }
+
+        private long rise(List<Long> counter) {
+            return counter.get(end) - counter.get(end - 1);
         }
 
         long committedBefore() {

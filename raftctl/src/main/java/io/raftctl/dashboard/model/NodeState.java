@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeState(
         NodeView view, @Nullable Long seenMs, @Nullable Long heardMs) {
+    /** A smaller difference between clocks may be an error of measurement, and is ignored. */
+    private static final long MIN_SKEW_MS = 1000;
+
     /** Returns the node's status, or null if the node did not answer the latest poll. */
     public @Nullable Status status() {
         return view.status();
@@ -46,6 +49,12 @@ public record NodeState(
 
     public static String key(NodeView view) {
         return view.name() + "/" + (view.diskId() == null ? "" : view.diskId());
+    }
+
+    /** Returns how far the node's clock is ahead of this machine's, or 0 if that is unknown. */
+    long aheadMs() {
+        Long ms = view.clockOffsetMs();
+        return ms == null || Math.abs(ms) < MIN_SKEW_MS ? 0 : ms;
     }
 
     /** Returns this state with an answer that is so much older than its poll. */

@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.model;
 
+import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ public record Observations(
                 led ? Objects.requireNonNullElse(poll.cluster().term(), 0L) : ledTerm);
     }
 
-    private static List<Role.Change> roleChanges(
+    private List<Role.Change> roleChanges(
             Poll poll, List<NodeState> before, List<NodeState> after) {
         boolean answeredBefore = before.stream().anyMatch(NodeState::isLive);
         Map<String, Role> known = new HashMap<>();
@@ -67,9 +68,27 @@ public record Observations(
                     changes.add(new Role.Change(
                             node.name(), Math.min(poll.timeMs(), node.heardMs() + 1), role));
                 }
-                changes.add(new Role.Change(node.name(), poll.timeMs(), role));
+                changes.add(new Role.Change(node.name(), observedMs(poll, node), role));
             }
         }
         return changes;
+    }
+
+    /**
+     * Returns when a node had the role that a poll has found. That is when the node wrote its
+     * status, by the same clock as its journal. The poll ends later. By then the journal may have
+     * the next role, and the outdated one would take its place until the next poll. A clock that is
+     * slightly wrong must not reorder the node's observations.
+     */
+    private long observedMs(Poll poll, NodeState node) {
+        Status status = node.status();
+        if (status == null || status.getWallTimeMs() == 0) {
+            return poll.timeMs();
+        }
+        long reportedMs = roles.stream()
+                .filter(earlier -> earlier.node().equals(node.name()))
+                .mapToLong(Role.Change::timeMs)
+                .reduce(status.getWallTimeMs() - node.aheadMs(), Math::max);
+        return Math.min(reportedMs, poll.timeMs());
     }
 }

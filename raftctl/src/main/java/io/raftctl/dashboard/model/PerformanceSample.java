@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeMs the time of the poll, in ms since the epoch
  * @param commit how far the cluster's log was committed
- * @param writesPerSecond how fast the commit index rose, so it counts the writes of all clients
+ * @param writesPerSecond how many committed entries changed keys, whichever client sent them
  * @param readUs the latency of the dashboard's own linearizable read
  * @param ownReads how many reads the dashboard itself made in this poll
  * @param nodes the values of the nodes that answered, by {@link NodeState#key}
@@ -37,8 +37,13 @@ public record PerformanceSample(
     /** A node of 1.0.0 reports only its requests per second, as the average of this time. */
     private static final long NODE_RATE_MS = 10_000;
 
-    /** A commit index, with the leader that reported it and that leader's clock. */
-    public record Commit(long index, @Nullable String leader, long clockMs) {}
+    /**
+     * A commit index, with the leader that reported it and that leader's clock.
+     *
+     * @param revision the store's revision, or null if the nodes are too old to report it
+     */
+    public record Commit(
+            long index, @Nullable Long revision, @Nullable String leader, long clockMs) {}
 
     /**
      * One node's values.
@@ -83,6 +88,7 @@ public record PerformanceSample(
                 ? null
                 : new Commit(
                         cluster.commitIndex(),
+                        revision(cluster, leader),
                         cluster.leader(),
                         leader == null ? 0 : leader.getWallTimeMs());
         boolean coordinates = leader != null && leader.hasCoordination();
@@ -125,7 +131,30 @@ public record PerformanceSample(
                 && then.clockMs > 0
                 && Objects.equals(now.leader, then.leader);
         long ms = oneClock ? now.clockMs - then.clockMs : timeMs - earlier.get(i).timeMs;
-        return ms <= 0 ? null : (Double) (Math.max(0, now.index - then.index) * 1000.0 / ms);
+        Long revisions = now.revision == null || then.revision == null
+                ? null
+                : (Long) (now.revision - then.revision);
+        return ms <= 0 ? null : (Double) (writes(now.index - then.index, revisions) * 1000.0 / ms);
+    }
+
+    /**
+     * Returns how many of some entries were writes, given how far they have raised the revision.
+     * Elections, changes of members and renewals of leases leave the revision alone. An import
+     * raises it by any amount in one entry. If the rise is unknown, all entries count.
+     */
+    static long writes(long entries, @Nullable Long revisions) {
+        return Math.max(0, revisions == null ? entries : Math.min(entries, revisions));
+    }
+
+    /** Returns the leader's revision, or else the highest one that a member reports. */
+    private static @Nullable Long revision(ClusterView cluster, @Nullable Status leader) {
+        Stream<Status> statuses = leader != null
+                ? Stream.of(leader)
+                : cluster.members().stream().flatMap(node -> Stream.ofNullable(node.status()));
+        return statuses.filter(Status::hasCoordination)
+                .map(status -> status.getCoordination().getRevision())
+                .max(Long::compare)
+                .orElse(null);
     }
 
     private static Speed speed(

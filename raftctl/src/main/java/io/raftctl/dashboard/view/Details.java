@@ -28,6 +28,14 @@ public record Details(String title, List<Field> fields) {
             return this;
         }
 
+        /** Adds a field whose value has any number of lines. */
+        Builder putLines(String name, List<String> lines) {
+            for (int i = 0; i < lines.size(); i++) {
+                fields.add(new Field(i == 0 ? name : "", lines.get(i)));
+            }
+            return this;
+        }
+
         Details build() {
             return new Details(title, fields);
         }

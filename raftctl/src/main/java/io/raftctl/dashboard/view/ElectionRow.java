@@ -8,6 +8,7 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.Outage;
 import io.raftctl.output.Text;
+import io.raftd.text.NameColumn;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,12 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
     /** Returns a line for each step of the election, such as a vote, and for each refusal. */
     List<Spans> steps() {
         List<Spans> lines = new ArrayList<>();
-        for (ElectionStep step : ElectionStep.of(change, state.events())) {
+        List<ElectionStep> steps = ElectionStep.of(change, state.events());
+        NameColumn names = NameColumn.of(steps.stream().map(ElectionStep::node));
+        for (ElectionStep step : steps) {
             lines.add(Spans.faint(ShortText.clock(step.timeMs(), change.timeMs()) + "  ")
                     .add(
-                            step.node(),
+                            names.pad(step.node()),
                             step.node().equals(change.leader())
                                     ? CellStyle.LEADER
                                     : CellStyle.PLAIN)
@@ -70,11 +73,6 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
                 outage.story().forEach(all::put);
             }
         }
-        String name = "steps";
-        for (Spans step : steps()) {
-            all.put(name, step.text());
-            name = "";
-        }
-        return all.build();
+        return all.putLines("steps", steps().stream().map(Spans::text).toList()).build();
     }
 }

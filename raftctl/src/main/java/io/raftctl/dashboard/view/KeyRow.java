@@ -43,12 +43,8 @@ public record KeyRow(Branch branch, String text, KeyBrowser browser) implements 
         KeyStory story = read == null ? null : read.story();
         if (story != null) {
             all.put("state", facts(story.item()))
-                    .put("changes", String.join(", ", story.changes()));
-            String name = "value";
-            for (String line : ValueLines.of(story.item().getValue())) {
-                all.put(name, line.isEmpty() ? " " : line);
-                name = "";
-            }
+                    .put("changes", String.join(", ", story.changes()))
+                    .putLines("value", ValueLines.of(story.item().getValue()));
         }
         return all.build();
     }

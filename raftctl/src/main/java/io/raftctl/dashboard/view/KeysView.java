@@ -73,7 +73,7 @@ final class KeysView implements View<KeyRow> {
     @Override
     public void arrange(Layout layout, ViewInput<KeyRow> input) {
         String sum = ShortText.grouped(total.keys())
-                + (total.keys() == 1 ? " key, " : " keys, ")
+                + (total.keys() == 1 ? " key and value, " : " keys and values, ")
                 + Phrases.size(total.bytes());
         Panel tree = Panel.of(("Keys  " + place()).strip(), canvas -> drawTree(canvas, input))
                 .noted(browser.isListing() ? "adding up" : rows.isEmpty() ? "" : input.note(sum));

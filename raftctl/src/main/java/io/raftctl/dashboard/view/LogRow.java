@@ -4,6 +4,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeLog;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.log.EntryValues;
 import io.raftctl.log.LeaseUpkeep;
 import io.raftctl.log.LogTail;
 import io.raftctl.output.Text;
@@ -136,6 +137,12 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
                 : LeaseUpkeep.describe(count) + ", from " + (index - count + 1);
     }
 
+    /** Returns the entry's caller. A run of lease upkeep may have several, and so names none. */
+    @Nullable
+    String by() {
+        return count == 1 ? entry.by() : null;
+    }
+
     /** Marks the entries on a fork as different, even if only one side's entry was read. */
     private LogRow with(List<LogFork> forks) {
         if (isFork() || forks.isEmpty()) {
@@ -247,6 +254,7 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
                 "term " + entry.term(),
                 entry.type(),
                 state.word,
+                Objects.requireNonNullElse(by(), ""),
                 summary());
     }
 
@@ -259,10 +267,29 @@ record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry
                 .put("type", entry.type())
                 .put("size", entry.sizeBytes() + " bytes")
                 .put("time", Text.time(entry.timeMs()))
+                .put("by", by())
                 .put("what", summary())
                 .put("checksum", HexFormat.of().toHexDigits(entry.crc()));
         cells.forEach((node, nodeEntry) -> all.put("on " + node, words(nodeEntry)));
+        addValues(all);
         return all.build();
+    }
+
+    private void addValues(Details.Builder all) {
+        EntryValues written = entry.values();
+        if (written == null) {
+            if (entry.type().equals("command")) {
+                all.put("value", "a recording has no values");
+            }
+            return;
+        }
+        for (EntryValues.Value value : written.values()) {
+            all.put(value.isElse() ? "else key" : "key", value.key())
+                    .putLines("value", ValueLines.of(value.start(), value.bytes()));
+        }
+        if (!written.isComplete()) {
+            all.put("in full", "raftctl log show --values --from " + index + " --to " + index);
+        }
     }
 
     private static String words(NodeEntry nodeEntry) {

@@ -23,6 +23,13 @@ final class LogsView implements View<LogRow> {
     private static final int MIN_ROWS = 4;
     private static final int MIN_BAR_WIDTH = 44;
     private static final int MAX_HEADER_WIDTH = 4;
+
+    /**
+     * With this width beside the nodes' marks, the callers stay even if that cuts the summaries.
+     */
+    private static final int MIN_WIDTH_FOR_CALLERS = 56;
+
+    private static final int MARK_WIDTH = 4;
     private static final NodeEntry EMPTY = new NodeEntry(Kind.UNKNOWN, null);
 
     @Override
@@ -61,7 +68,8 @@ final class LogsView implements View<LogRow> {
             input.charts().add(layout, 2, List.of(Series.WRITES));
             return;
         }
-        Grid<LogRow> entries = new Grid<>(entryColumns(canvas, nodes, numbered));
+        boolean hasCallers = input.items().stream().anyMatch(row -> row.by() != null);
+        Grid<LogRow> entries = new Grid<>(entryColumns(canvas, nodes, numbered, hasCallers));
         Panel panel = Panel.of("Entries", inside -> {
             int rows = inside.rows() > MIN_ROWS ? inside.rows() - 1 : inside.rows();
             entries.draw(
@@ -140,7 +148,7 @@ final class LogsView implements View<LogRow> {
     }
 
     private static List<GridColumn<LogRow>> entryColumns(
-            Canvas canvas, List<NodeItem> nodes, boolean numbered) {
+            Canvas canvas, List<NodeItem> nodes, boolean numbered, boolean hasCallers) {
         List<GridColumn<LogRow>> columns = new ArrayList<>();
         columns.add(GridColumn.<LogRow>right("INDEX", 0, row -> String.valueOf(row.index()))
                 .atLeast(7));
@@ -164,10 +172,22 @@ final class LogsView implements View<LogRow> {
                         3,
                         row -> ShortText.clock(row.entry().timeMs(), row.entry().timeMs()))
                 .faint());
+        if (hasCallers) {
+            columns.add(callers(canvas, nodes.size()));
+        }
         columns.add(GridColumn.<LogRow>rest("WHAT", LogsView::what)
                 .atLeast(canvas.columns() > Canvas.NARROW ? 34 : 24)
                 .styled(row -> row.state().style));
         return columns;
+    }
+
+    private static GridColumn<LogRow> callers(Canvas canvas, int nodes) {
+        boolean fits = canvas.columns() - MARK_WIDTH * nodes >= MIN_WIDTH_FOR_CALLERS;
+        int width = canvas.columns() / 6;
+        return GridColumn.left(
+                "BY",
+                fits ? 0 : 1,
+                row -> ShortText.name(canvas, ShortText.orNone(row.by()), width));
     }
 
     private static String what(LogRow row) {

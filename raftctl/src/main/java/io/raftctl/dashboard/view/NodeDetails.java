@@ -126,7 +126,7 @@ final class NodeDetails {
                 s -> node.disk() + " free, needs "
                         + Text.size(DiskHeadroom.of(s).neededBytes()));
         put(
-                "Quota",
+                "State size",
                 s -> s.getStateLimit() == 0
                         ? null
                         : new StateSize(s.getStateSize(), s.getStateLimit()));

@@ -80,7 +80,7 @@ final class NodeTable {
                 : state;
     }
 
-    /** Returns text such as "48,210 keys, 812 MiB of 2.2 GiB; last backup 8h ago". */
+    /** Returns text such as "48,210 keys, state 812 MiB of 2.2 GiB; last backup 8h ago". */
     private static String summary(Canvas canvas, DashboardState state) {
         ClusterView cluster = Objects.requireNonNull(state.polled());
         List<String> parts = new ArrayList<>();
@@ -92,7 +92,7 @@ final class NodeTable {
                         parts.add(ShortText.grouped(keys) + (keys == 1 ? " key" : " keys")));
         StateSize size = StateSize.of(cluster);
         if (size != null) {
-            parts.add(Phrases.size(size.bytes()) + " of " + Phrases.size(size.limit()));
+            parts.add("state " + Phrases.sizeOf(size.bytes(), size.limit()));
         }
         String backup = LastBackup.of(cluster)
                 .filter(last -> canvas.columns() > Canvas.NARROW)

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** The latest events in the dashboard's Overview, oldest first. The last election always stays. */
 final class RecentEvents {
@@ -115,13 +116,18 @@ final class RecentEvents {
         return List.copyOf(rows.values());
     }
 
-    /** Every node records each change of the configuration, so duplicates are removed. */
+    /**
+     * Every node records each change of the configuration, and a follower may do so first. The
+     * change gets one row, which names the leader of the earliest term in which it was recorded.
+     */
     private static List<Row> configurationChanges(DashboardState state) {
+        Comparator<NodeEvent> earliest =
+                Comparator.comparingLong(NodeEvent::term).thenComparingLong(NodeEvent::timeMs);
         Map<Long, NodeEvent> byIndex = new TreeMap<>();
         for (NodeEvent event : state.events()) {
             Long index = event.index();
             if (event.is(EventType.CONFIG_CHANGED) && !event.isJoint() && index != null) {
-                byIndex.merge(index, event, (a, b) -> a.timeMs() <= b.timeMs() ? a : b);
+                byIndex.merge(index, event, BinaryOperator.minBy(earliest));
             }
         }
         List<Row> rows = new ArrayList<>();
@@ -130,12 +136,21 @@ final class RecentEvents {
             if (before == null || !EventText.of(before).equals(EventText.of(event))) {
                 rows.add(new Row(
                         event.timeMs(),
-                        event.node(),
+                        leaderOf(event.term(), state),
                         EventText.configurationChange(before, event),
                         CellStyle.PLAIN));
             }
             before = event;
         }
         return rows;
+    }
+
+    /** Returns the leader of a term, or an empty string if no journal names it. */
+    private static String leaderOf(long term, DashboardState state) {
+        return state.changes().stream()
+                .filter(change -> change.hasLeader() && change.term() == term)
+                .map(LeaderChange::leader)
+                .findFirst()
+                .orElse("");
     }
 }

@@ -19,10 +19,23 @@ final class ValueLines {
     private ValueLines() {}
 
     static List<String> of(ByteString value) {
-        String text = Text.utf8(value.toByteArray());
-        if (text == null || text.indexOf('\0') >= 0) {
-            return hex(value);
+        return of(value, value.size());
+    }
+
+    /** Returns the lines of a value of {@code bytes} bytes, of which only the start is known. */
+    static List<String> of(ByteString start, int bytes) {
+        String text = Text.utf8(start.toByteArray());
+        boolean binary = text == null || text.indexOf('\0') >= 0;
+        int shown = binary ? Math.min(start.size(), MAX_LINES * HEX_BYTES) : start.size();
+        List<String> lines =
+                new ArrayList<>(text == null || binary ? hex(start, shown) : text(text));
+        if (shown < bytes) {
+            lines.add("and " + Phrases.size(bytes - shown) + " more");
         }
+        return lines;
+    }
+
+    private static List<String> text(String text) {
         String json = text.startsWith("{") || text.startsWith("[") ? indented(text.strip()) : null;
         List<String> lines = (json == null ? text : json)
                 .lines()
@@ -37,9 +50,8 @@ final class ValueLines {
                 : lines;
     }
 
-    private static List<String> hex(ByteString value) {
+    private static List<String> hex(ByteString value, int shown) {
         List<String> lines = new ArrayList<>();
-        int shown = Math.min(value.size(), MAX_LINES * HEX_BYTES);
         for (int at = 0; at < shown; at += HEX_BYTES) {
             byte[] bytes = value.substring(at, Math.min(shown, at + HEX_BYTES)).toByteArray();
             StringBuilder letters = new StringBuilder();
@@ -48,9 +60,6 @@ final class ValueLines {
             }
             lines.add("%04x %-23s %s"
                     .formatted(at, HexFormat.ofDelimiter(" ").formatHex(bytes), letters));
-        }
-        if (shown < value.size()) {
-            lines.add("and " + Phrases.size(value.size() - shown) + " more");
         }
         return lines;
     }

@@ -342,7 +342,7 @@ class DashboardTest {
                         "n1",
                         s -> s.setStateSize(1 << 20).setStateLimit(4 << 20).setStateTwice(4 << 20));
         TestScreen smallest = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15);
-        assertThat(smallest.on(nodes.poll()).text()).contains("1 MiB of 4 MiB");
+        assertThat(smallest.on(nodes.poll()).text()).contains("state 1 of 4 MiB");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.google.protobuf.ByteString;
 import com.googlecode.lanterna.TerminalSize;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.AbstractTextGraphics;
@@ -14,6 +15,7 @@ import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
+import io.raftctl.log.EntryValues;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Lease;
@@ -143,7 +145,18 @@ class GarbageTest {
             events.add(new NodeEvent(Long.MIN_VALUE, "", -1, type, -1, Map.of()));
         }
         LogTail.Line line = new LogTail.Line(
-                Long.MAX_VALUE, Long.MIN_VALUE, NASTY, Long.MAX_VALUE, Long.MAX_VALUE, NASTY, -1);
+                Long.MAX_VALUE,
+                Long.MIN_VALUE,
+                NASTY,
+                Long.MAX_VALUE,
+                Long.MAX_VALUE,
+                NASTY,
+                -1,
+                NASTY,
+                new EntryValues(
+                        List.of(new EntryValues.Value(
+                                NASTY, true, ByteString.copyFromUtf8(NASTY), Integer.MAX_VALUE)),
+                        false));
         Map<String, LogTail> logs = new HashMap<>();
         for (NodeView node : view.nodes()) {
             logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line), List.of()));

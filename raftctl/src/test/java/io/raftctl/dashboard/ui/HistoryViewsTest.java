@@ -2,11 +2,14 @@ package io.raftctl.dashboard.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.lock.LockSurvey;
+import io.raftctl.log.EntryValues;
+import io.raftctl.log.LogTail;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -118,5 +121,37 @@ class HistoryViewsTest {
         assertThat(screen(80, 24).type("4").text())
                 .containsPattern("≠   · .* DIVERGED: put key-119")
                 .contains("conflict: put key-120");
+    }
+
+    @Test
+    void logShowsTheCallerAndOnEnterTheValue() {
+        ByteString start = ByteString.copyFromUtf8("blue\n\u001b[2Jgreen");
+        EntryValues values = new EntryValues(
+                List.of(new EntryValues.Value("colour", false, start, start.size() + 2048)), false);
+        TestScreen log = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 80, 30)
+                .on(new PollFixture(3)
+                        .logs(new LogTail.Line(
+                                120, 3, "command", 64, 0, "put colour", 1, "alice", values))
+                        .poll())
+                .type("4");
+        assertThat(log.text()).contains("BY     WHAT", "alice  put colour").doesNotContain("blue");
+        assertThat(log.press(KeyType.Enter).text())
+                .containsPattern("by +alice")
+                .containsPattern("value +blue")
+                .contains("[2Jgreen", "and 2 KiB more", "log show --values --from 120 --to 120")
+                .doesNotContain("\u001b");
+    }
+
+    @Test
+    void entryNamesEachNodeByTheEndOfALongName() {
+        PollFixture one = new PollFixture(1)
+                .change(
+                        "n1",
+                        s -> s.setNode("node-in-frankfurt-west-2")
+                                .getVotersBuilder(0)
+                                .setNode("node-in-frankfurt-west-2"));
+        TestScreen log = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 80, 24)
+                .on(one.log("node-in-frankfurt-west-2", 119, 120, 120).poll());
+        assertThat(log.type("4").press(KeyType.Enter).text()).contains("west-2  stored");
     }
 }

@@ -37,7 +37,7 @@ class KeysViewTest {
     void readsOnlyOnRequestAndComesBackToTheSameRow() {
         assertThat(keys.requests).isZero();
         assertThat(screen.type("8").text()).contains("adding up");
-        assertThat(answered()).contains("53,652 keys, 414 MiB");
+        assertThat(answered()).contains("53,652 keys and values, 414 MiB");
         screen.on(cluster.pass(1000).poll()).type("18j").press(KeyType.Enter);
         assertThat(answered()).contains("Keys  orders/", "Cannot list the keys: no leader");
 

@@ -2,10 +2,12 @@ package io.raftctl.dashboard.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.googlecode.lanterna.input.KeyType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the dashboard draws over time: who led, and the charts. */
@@ -130,5 +132,51 @@ class LanesAndChartsTest {
                     .containsPattern("split healed:? +n2 stepped down, and dropped 91 uncommitted")
                     .doesNotContain("index 10 to 100");
         }
+    }
+
+    @Test
+    void candidacyThatAPollFoundLastsOnlyAsLongAsTheJournalSays() {
+        screen.on(cluster.poll()).on(cluster.pass(5000).poll());
+        cluster.event("n3", "role_changed", 3, "from", "follower", "to", "precandidate")
+                .pass(40);
+        cluster.change("n3", s -> s.setRole("precandidate").setWallTimeMs(cluster.now()))
+                .pass(45);
+        cluster.event("n3", "role_changed", 3, "from", "precandidate", "to", "follower");
+        // The poll waits for its slowest node, and so ends after the candidacy.
+        screen.on(cluster.pass(200).poll());
+        cluster.pass(2000).change("n3", s -> s.setRole("follower").setWallTimeMs(cluster.now()));
+        screen.on(cluster.poll()).on(cluster.pass(2000).poll());
+        assertThat(lane("n3")).matches("│ n3 +─+▒─+ │");
+    }
+
+    @Test
+    void nodeWhoseClockIsALittleBehindComesBackAfterItWasDown() {
+        screen.on(cluster.poll()).on(cluster.pass(5000).poll());
+        screen.on(cluster.silence("n3", "no answer").pass(2000).poll());
+        PollFixture back = new PollFixture(3).pass(7100);
+        back.change("n3", s -> s.setWallTimeMs(back.now() - 900));
+        screen.on(back.poll()).on(back.pass(5000).poll());
+        assertThat(lane("n3")).matches("│ n3 +─+✖·+─{8,} │");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 0, 0", "9, 4, 4", "1, 5000000, 1"})
+    void writesAreTheEntriesThatRaiseTheRevision(int entries, int revisions, int writes) {
+        cluster.change("n1", s -> s.getCoordinationBuilder().setRevision(50));
+        screen.on(cluster.poll());
+        cluster.change(
+                "n1",
+                s -> s.setCommitIndex(120 + entries)
+                        .getCoordinationBuilder()
+                        .setRevision(50 + revisions));
+        assertThat(screen.on(cluster.pass(1000).poll()).text())
+                .containsPattern("Writes per second ─+ " + writes + " ─");
+    }
+
+    @Test
+    void stepsOfAnElectionLineUp() {
+        cluster.elect().event("node-frankfurt-2", "leader_changed", 3, "leader", "n1");
+        assertThat(screen.on(cluster.poll()).type("2").press(KeyType.Enter).text())
+                .contains("  n3                votes for n1", "  node-frankfurt-2  follows n1");
     }
 }

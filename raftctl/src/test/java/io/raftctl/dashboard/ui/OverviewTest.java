@@ -6,6 +6,7 @@ import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -110,5 +111,42 @@ class OverviewTest {
                         .contains("can lose none");
             }
         }
+    }
+
+    @Test
+    void changeOfMembersIsCreditedToTheLeaderOfItsTerm() {
+        PollFixture changed = new PollFixture(3).elect();
+        List<String> voters = List.of("n1", "n2", "n3");
+        changed.event("n3", "config_changed", 0, "index", 1, "voters", voters);
+        for (String node : List.of("n3", "n1")) {
+            changed.event(
+                    node,
+                    "config_changed",
+                    3,
+                    "index",
+                    9,
+                    "voters",
+                    voters,
+                    "learners",
+                    List.of("n4"));
+        }
+        changed.event("n3", "config_changed", 4, "index", 12, "voters", voters);
+        assertThat(tall(changed).text())
+                .contains("  n1  added n4 as a learner")
+                .containsPattern(":\\d\\d {6}removed .*n4");
+    }
+
+    @Test
+    void overviewAndNodePageGiveTheStateOneNameAndOneSize() {
+        PollFixture small = new PollFixture(1)
+                .change("n1", s -> s.setStateSize(25 << 10).setStateLimit(2L << 30));
+        TestScreen overview = tall(small);
+        assertThat(overview.text()).contains("state 25 KiB of 2 GiB");
+        assertThat(overview.press(KeyType.Enter).text()).contains("State size   25 KiB of 2 GiB");
+    }
+
+    private static TestScreen tall(PollFixture polled) {
+        return new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 50)
+                .on(polled.poll());
     }
 }

@@ -5,6 +5,7 @@ import io.raftctl.cluster.TrialRead;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.log.EntryValues;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
@@ -267,7 +268,9 @@ final class PollFixture {
                 noop ? 0 : 64 + index % 13,
                 NOON,
                 noop ? "" : "put key-" + index,
-                crc);
+                crc,
+                null,
+                new EntryValues(List.of(), true));
     }
 
     /**
@@ -294,6 +297,14 @@ final class PollFixture {
         LogTail.Line end = marks.remove(marks.size() - 1);
         status(node).setCommitIndex(commit).setLastIndex(end.index()).setLastTerm(end.term());
         logs.put(node, new LogTail(commit, List.of(end), marks));
+        return this;
+    }
+
+    /** Gives every node a log tail of this one committed entry. */
+    PollFixture logs(LogTail.Line line) {
+        statuses.keySet()
+                .forEach(node ->
+                        logs.put(node, new LogTail(line.index(), List.of(line), List.of())));
         return this;
     }
 

@@ -27,6 +27,7 @@ public final class ActivityReport {
                     gauges.uptimeMs(),
                     status.clients().totals().requests(),
                     status.node().log().commitIndex(),
+                    store.getRevision(),
                     Objects.requireNonNullElse(gauges.writeP99Us(), 0L),
                     Objects.requireNonNullElse(gauges.fsyncP99Us(), 0L),
                     store.getLocks(),

@@ -15,6 +15,7 @@ final class SeriesRing {
             long uptimeMs,
             long requests,
             long commitIndex,
+            long revision,
             long writeP99Us,
             long fsyncP99Us,
             long locks,
@@ -38,6 +39,7 @@ final class SeriesRing {
             series.addUptimeMs(point.uptimeMs)
                     .addRequests(point.requests)
                     .addCommitIndex(point.commitIndex)
+                    .addRevision(point.revision)
                     .addWriteP99Us(point.writeP99Us)
                     .addFsyncP99Us(point.fsyncP99Us)
                     .addLocks(point.locks)
