@@ -10,8 +10,16 @@
   <name>raftd-parent</name>
   <description>A Raft node daemon and its command line</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
+
   <modules>
     <module>common</module>
+    <module>common/client</module>
     <module>raftd</module>
     <module>raftctl</module>
   </modules>
@@ -287,6 +295,41 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- Gives the client its own copy of protobuf, because generated code refuses an application's older one. -->
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.1</version>
+          <configuration>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <artifactSet>
+              <includes>
+                <include>io.raftd:common</include>
+                <include>com.google.protobuf:protobuf-java</include>
+              </includes>
+            </artifactSet>
+            <filters>
+              <filter>
+                <artifact>com.google.protobuf:protobuf-java</artifact>
+                <includes>
+                  <include>**/*.class</include>
+                </includes>
+              </filter>
+            </filters>
+            <relocations>
+              <relocation>
+                <pattern>com.google.protobuf</pattern>
+                <shadedPattern>io.raftd.shaded.protobuf</shadedPattern>
+              </relocation>
+            </relocations>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>shade</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
@@ -389,6 +432,35 @@
       <modules>
         <module>raftctl/bench</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Writes the bill of materials, which the same profile of raftctl puts beside the packages. -->
+      <id>dist</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <inherited>false</inherited>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <excludeArtifactId>raftd-client</excludeArtifactId>
+              <skipAttach>true</skipAttach>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeAggregateBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn test -Dtest=CLASS compiles only the changed files, and runs one class of unit tests. -->

@@ -54,39 +54,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- A second jar has its own copy of protobuf, because generated code refuses an application's older one. -->
+        <!-- The jar with the classifier "shaded" is the predecessor of raftd-client, and stays for its users. -->
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <shadedArtifactAttached>true</shadedArtifactAttached>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <includes>
-                  <include>com.google.protobuf:protobuf-java</include>
-                </includes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>com.google.protobuf:protobuf-java</artifact>
-                  <includes>
-                    <include>**/*.class</include>
-                  </includes>
-                </filter>
-              </filters>
-              <relocations>
-                <relocation>
-                  <pattern>com.google.protobuf</pattern>
-                  <shadedPattern>io.raftd.shaded.protobuf</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <shadedArtifactAttached>true</shadedArtifactAttached>
+        </configuration>
       </plugin>
     </plugins>
   </build>

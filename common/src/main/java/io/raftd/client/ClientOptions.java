@@ -50,6 +50,26 @@ public record ClientOptions(
         }
     }
 
+    /**
+     * Returns options for plain connections, with a timeout of 10 s.
+     *
+     * @param endpoints one or more {@code HOST:PORT}, separated by commas
+     */
+    public static ClientOptions of(String endpoints) {
+        return new ClientOptions(
+                Endpoint.parseList(endpoints), Duration.ofSeconds(10), Duration.ofSeconds(2));
+    }
+
+    /** Returns these options with another time limit for each request, including its retries. */
+    public ClientOptions withTimeout(Duration other) {
+        return new ClientOptions(endpoints, other, dialTimeout, tls, login);
+    }
+
+    /** Returns these options with other TLS credentials, or with none. */
+    public ClientOptions withTls(@Nullable TlsCredentials other) {
+        return new ClientOptions(endpoints, timeout, dialTimeout, other, login);
+    }
+
     /** Returns these options with another login, or with none. */
     public ClientOptions withLogin(@Nullable Login other) {
         return new ClientOptions(endpoints, timeout, dialTimeout, tls, other);

@@ -136,15 +136,14 @@ class JavaClientIT {
 
     @Test
     void documentedDependencyRunsBesideAnOlderProtobuf(@TempDir Path outside) throws Exception {
-        String name = Pattern.compile("<(?:artifactId|version|classifier)>(.*?)<")
+        String name = Pattern.compile("<(?:artifactId|version)>(.*?)<")
                 .matcher(block(Files.readString(MANUAL), "xml"))
                 .results()
-                .limit(3)
                 .map(part -> part.group(1))
                 .collect(Collectors.joining("-"));
         List<Path> jars = List.of(
                 Path.of("target/older-protobuf/protobuf-java.jar"),
-                Path.of("../common/target", name + ".jar"));
+                Path.of("../common/client/target", name + ".jar"));
         assertThat(jars).allMatch(Files::exists);
         runDocumentedProgram(
                 outside,

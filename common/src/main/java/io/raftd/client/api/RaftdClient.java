@@ -4,7 +4,6 @@ import io.raftd.client.AsyncClient;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.Login;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Fence;
 import java.time.Duration;
@@ -46,17 +45,12 @@ public final class RaftdClient implements AutoCloseable {
      * @param endpoints one or more {@code HOST:PORT}, separated by commas
      */
     public static RaftdClient connect(String endpoints) {
-        return connect(defaults(endpoints));
+        return connect(ClientOptions.of(endpoints));
     }
 
     /** Works like {@link #connect(String)}, and logs in. A wrong login fails with DENIED. */
     public static RaftdClient connect(String endpoints, Login login) {
-        return connect(defaults(endpoints).withLogin(login));
-    }
-
-    private static ClientOptions defaults(String endpoints) {
-        return new ClientOptions(
-                Endpoint.parseList(endpoints), Duration.ofSeconds(10), Duration.ofSeconds(2));
+        return connect(ClientOptions.of(endpoints).withLogin(login));
     }
 
     /** Creates a client with the given timeouts, certificates and login. */

@@ -34,6 +34,11 @@ public sealed class TxnOp {
         return new TxnOp(Txn.Op.newBuilder().setDelete(Txn.Delete.newBuilder().setKeys(keys.wire)));
     }
 
+    /** Deletes one key, if it exists. */
+    public static TxnOp delete(String key) {
+        return delete(Keys.of(key));
+    }
+
     /** A read operation. Its methods return a copy with one option changed. */
     public static final class Read extends TxnOp {
         private Read(Txn.Range.Builder range) {
