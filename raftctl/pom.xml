@@ -18,6 +18,7 @@
     <module.compilers>-XX:TieredStopAtLevel=1</module.compilers>
     <!-- With -DskipTraining, the build creates no start-up archives. -->
     <skipTraining>false</skipTraining>
+    <withClient>false</withClient>
   </properties>
 
   <dependencies>
@@ -230,6 +231,13 @@
 
   <profiles>
     <profile>
+      <!-- Together with the profile "dist", this puts the client's jars beside the packages. -->
+      <id>library</id>
+      <properties>
+        <withClient>true</withClient>
+      </properties>
+    </profile>
+    <profile>
       <!-- mvn -Pdist package builds the packages in target/dist. -Druntime adds packages that include Java. -->
       <id>dist</id>
       <properties>
@@ -261,6 +269,7 @@
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                     <argument>${runtime}</argument>
+                    <argument>${withClient}</argument>
                     <classpath/>
                   </arguments>
                 </configuration>

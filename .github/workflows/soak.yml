@@ -14,11 +14,11 @@ jobs:
       matrix:
         steps: [operator, simulations, autopilot processes etcd backups, storm shapes mixes]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The step "backups" builds the earlier releases.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17

@@ -29,7 +29,7 @@ final class BuiltPackages {
                 git clone -q --no-checkout . '%2$s'
                 cd '%2$s'
                 git checkout -q $commit
-                mvn -B -q -Pdist -Druntime -DskipChecks -DskipTraining package
+                .ci/packages
                 """.formatted(setup, clone, revision()));
         return dist(clone);
     }

@@ -38,7 +38,7 @@ class PackagesIT {
 
         assertThat(second.resolve("SHA256SUMS"))
                 .hasSameTextualContentAs(first.resolve("SHA256SUMS"));
-        assertThat(Bash.in(second).run("sha256sum --check SHA256SUMS")).hasLineCount(6);
+        assertThat(Bash.in(second).run("sha256sum --check SHA256SUMS")).hasLineCount(11);
     }
 
     @Test
