@@ -11,6 +11,7 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.fixture.LiveNode;
+import io.raftd.fixture.Releases;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Rolls a cluster from the release of its feature level to this one and back, while clients of both
@@ -57,10 +59,14 @@ class CoordinationUpgradeIT {
         watchers.forEach(EtcdWatcher::close);
     }
 
+    static Stream<Release> releases() {
+        return Release.sinceLevel(2);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4, 5})
-    void locksStayExclusiveAndWatchesMissNothing(int level) throws Exception {
-        Release earlier = Release.ofLevel(level);
+    @MethodSource("releases")
+    void locksStayExclusiveAndWatchesMissNothing(Release earlier) throws Exception {
+        int level = Releases.levelOf(earlier.checkout());
         daemons.bootstrap(NODES.size(), node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();
         if (level > 2) {

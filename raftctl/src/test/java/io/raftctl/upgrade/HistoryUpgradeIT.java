@@ -11,11 +11,12 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.fixture.LiveNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Hands a history that is long enough for files and an index from one release to the other. The
@@ -32,10 +33,13 @@ class HistoryUpgradeIT {
 
     private final List<Long> revisions = new ArrayList<>();
 
+    static Stream<Release> releases() {
+        return Release.sinceLevel(4);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {4, 5})
-    void eachReleaseReadsWhatTheOtherWrote(int level) {
-        Release earlier = Release.ofLevel(level);
+    @MethodSource("releases")
+    void eachReleaseReadsWhatTheOtherWrote(Release earlier) {
         daemons.bootstrap(1, node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();
         assertThat(earlier.ctl(daemons, "feature-level", "raise", "--yes").exit())

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 class JoinIT {
     private static final int REMOVED = 68;
-    private static final Release RECENT = Release.ofLevel(5);
 
     /** Slightly more entries than the log retains after compaction. */
     private static final int MORE_THAN_KEPT = 11_000;
@@ -35,16 +34,16 @@ class JoinIT {
     final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout(), OPTIONS);
 
     @RegisterExtension
-    final OperatedCluster recent = new OperatedCluster(RECENT.checkout(), OPTIONS);
+    final OperatedCluster recent = new OperatedCluster(Release.LAST.checkout(), OPTIONS);
 
     @Test
-    void newNodeJoinsClusterOfARecentRelease() {
-        join(recent, RECENT, Release.CURRENT);
+    void newNodeJoinsClusterOfTheLastRelease() {
+        join(recent, Release.LAST, Release.CURRENT);
     }
 
     @Test
-    void nodeOfARecentReleaseJoinsNewCluster() {
-        join(today, Release.CURRENT, RECENT);
+    void nodeOfTheLastReleaseJoinsNewCluster() {
+        join(today, Release.CURRENT, Release.LAST);
     }
 
     @Test
