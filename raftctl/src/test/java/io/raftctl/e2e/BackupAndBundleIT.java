@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftctl.house.RequiredPrograms;
+import io.raftd.cluster.TestHost;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,6 +45,12 @@ class BackupAndBundleIT {
     }
 
     /** Runs a program in the test's directory. The result's {@code out} includes stderr. */
+    private Ended runWithOwnMounts(String script) {
+        return run(
+                Stream.concat(TestHost.unshare("--mount").stream(), Stream.of("sh", "-c", script))
+                        .toArray(String[]::new));
+    }
+
     private Ended run(String... command) {
         return Subprocess.of(command)
                 .in(dir)
@@ -104,7 +112,7 @@ class BackupAndBundleIT {
         RequiredPrograms.needs("unshare");
         Files.createDirectory(dir.resolve("disk"));
         String mount = "mount -t tmpfs -o size=256k none disk";
-        assumeTrue(run("unshare", "-rm", "sh", "-c", mount).exit() == 0, "no user namespaces");
+        assumeTrue(runWithOwnMounts(mount).exit() == 0, "no user namespaces");
         daemons.bootstrap(1);
         daemons.awaitHealthy();
         daemons.look("kv", "put", "large", "x".repeat(100_000));
@@ -112,11 +120,7 @@ class BackupAndBundleIT {
             daemons.look("snapshot", "save", dir + "/good/");
         }
 
-        Ended full = run(
-                "unshare",
-                "-rm",
-                "sh",
-                "-c",
+        Ended full = runWithOwnMounts(
                 mount + " && cp good/* disk && raftctl snapshot save disk/ --keep 2 --timeout 60s;"
                         + " echo exit $?; diff -r good disk");
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
+import io.raftd.cluster.TestHost;
 import io.raftd.protocol.Endpoint;
 import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
@@ -46,7 +47,11 @@ final class Laptop implements AutoCloseable {
 
     /** Skips the test if this machine cannot create the namespace. */
     static void needsNamespace() {
-        Ended trial = Subprocess.of("sh", "-c", "unshare -rn ip link set lo up").run();
+        Ended trial = Subprocess.of(
+                        "sh",
+                        "-c",
+                        String.join(" ", TestHost.unshare("--net")) + " ip link set lo up")
+                .run();
         assumeTrue(trial.exit() == 0, "needs user namespaces, unshare and ip");
     }
 
@@ -54,7 +59,7 @@ final class Laptop implements AutoCloseable {
         tunnel = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
                 .bind(UnixDomainSocketAddress.of(socket));
         forward(tunnel, address(node));
-        process = Subprocess.of("unshare", "-rn")
+        process = Subprocess.of(TestHost.unshare("--net"))
                 .with("sh", "-c", "ip link set lo up && exec \"$@\"", "sh")
                 .with(Subprocess.java(Laptop.class, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
                 .with(socket.toString())

@@ -3,12 +3,12 @@ package io.raftd.cluster;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.sun.security.auth.module.UnixSystem;
 import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Checks that the host has the tools and privileges that a test requires. If something is missing,
@@ -25,11 +25,26 @@ public final class TestHost {
 
     /** Requires root, and the tools to create and mount file systems. */
     public static void needsMounts() throws IOException {
-        if (!Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
+        if (!isRoot()) {
             missing("only root can mount file systems");
         }
         needs("losetup", "--version");
         needs("mkfs.ext4", "-V");
+    }
+
+    /**
+     * Returns the words that run a command as root in a new namespace, such as {@code --net}. Only
+     * other users need a user namespace for that. In one, root would lose its access to a checkout
+     * below another user's home directory, as under sudo.
+     */
+    public static List<String> unshare(String namespace) {
+        return isRoot()
+                ? List.of("unshare", namespace)
+                : List.of("unshare", "--map-root-user", namespace);
+    }
+
+    private static boolean isRoot() {
+        return new UnixSystem().getUid() == 0;
     }
 
     /** Requires that the command exists and succeeds. */
