@@ -5,6 +5,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.kv.command.Proposal;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Status.Laggard;
 import io.raftd.text.Phrases;
@@ -40,6 +41,27 @@ public record FeatureLevelStatus(@Nullable Status node) {
                 && node.getAutomaticFeatureLevel() > 0
                 && node.getMaxFeatureLevel()
                         > Math.max(node.getFeatureLevel(), node.getAutomaticFeatureLevel());
+    }
+
+    /** Returns the command that makes the log name the callers, or null if none is due. */
+    public @Nullable Step stepToRecordCallers() {
+        if (node == null
+                || node.getFeatureLevel() >= Proposal.CALLER_LEVEL
+                || node.getMaxFeatureLevel() < Proposal.CALLER_LEVEL) {
+            return null;
+        }
+        return historyBringsCallers()
+                ? Step.run("kv", "history", "--enable")
+                : Step.run("feature-level", "raise");
+    }
+
+    /** Returns whether the log names no callers, but would once the history is enabled. */
+    public boolean historyBringsCallers() {
+        return node != null
+                && node.getCoordination().getHistoryLimitBytes() == 0
+                && node.getFeatureLevel() < Proposal.CALLER_LEVEL
+                && Math.min(node.getMaxFeatureLevel(), node.getAutomaticFeatureLevel())
+                        >= Proposal.CALLER_LEVEL;
     }
 
     /**

@@ -39,11 +39,14 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                 "INDEX is the log entry that made the change, which 'raftctl undo' takes.",
                 "A cluster keeps no history at first. The history starts when you give"
                         + " --enable, or when a client first uses a watch, a lock, a transaction"
-                        + " or an expiring key. Starting the history raises the cluster to"
-                        + " at least feature level 2, which the first release does not support.");
+                        + " or an expiring key. From then on, 'raftctl log show' also names the"
+                        + " caller of each write.",
+                "Starting the history raises the feature level, so older releases may be unable"
+                        + " to join. An upgraded cluster may name the callers only after 'raftctl"
+                        + " feature-level raise'.");
         syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--enable")
-                .about("begin to keep the changes of all keys")
+                .about("begin to keep the changes of all keys, and the callers' names")
                 .flag(on -> enable = on);
         syntax.examples("raftctl kv history greeting", "raftctl kv history --enable");
     }

@@ -58,7 +58,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private boolean values;
     private boolean follow;
     private boolean isTail;
-    private boolean saidHowToRecordCallers;
+    private boolean saidThatCallersLack;
 
     /** Supplies the entries before a running node's log, if the options ask for them. */
     private @Nullable ClusterLog older;
@@ -79,7 +79,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                         + " Runs of lease renewals take one line. -o wide cuts and folds nothing,"
                         + " and adds the type, size and time of each entry.",
                 "The column BY names the caller: its user, the name in its certificate, or the"
-                        + " address from which it connected. That needs feature level 4.",
+                        + " address from which it connected. A new cluster records callers once it"
+                        + " keeps a history; see 'raftctl kv history --help'.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
                 "--from, --to, --since, --prefix and --by also search the entries that nodes keep"
                         + " because of raftd's --keep-log. Unless you name a node, they come from"
@@ -260,7 +261,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         rows.next = first;
         print(log, rows, end, stats);
         rows.catchUp();
-        sayHowToRecordCallers(rows, status);
+        explainMissingCallers(rows, status);
         LogFailover failover = new LogFailover(globals(), log);
         while (follow) {
             globals().pause(INTERVAL);
@@ -270,7 +271,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 failover.read(current -> printNews(current, rows, status));
             }
             rows.flush();
-            sayHowToRecordCallers(rows, status);
+            explainMissingCallers(rows, status);
         }
         rows.listing.end();
         if (since == null || first == oldest) {
@@ -278,18 +279,23 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private void sayHowToRecordCallers(Rows rows, Status status) {
-        if (rows.lacksCaller
-                && !saidHowToRecordCallers
-                && !globals().format().isJson()
-                && status.getFeatureLevel() < LogEntry.Write.CALLER_LEVEL
-                && status.getMaxFeatureLevel() >= LogEntry.Write.CALLER_LEVEL
-                && new FeatureLevelStatus(status).awaitsOperator()) {
-            saidHowToRecordCallers = true;
+    /** Explains writes without a caller, once. The status is null for a stopped node. */
+    private void explainMissingCallers(Rows rows, @Nullable Status status) {
+        if (!rows.lacksCaller || saidThatCallersLack) {
+            return;
+        }
+        saidThatCallersLack = true;
+        if (!by.isEmpty()) {
+            globals().say("Some entries name no caller, so --by finds them only by their session");
+        }
+        FeatureLevelStatus level = new FeatureLevelStatus(status);
+        Step record = level.stepToRecordCallers();
+        if (record != null
+                && (!by.isEmpty()
+                        || level.awaitsOperator() && !globals().format().isJson())) {
             globals()
                     .say("Callers are not recorded yet; to record them: "
-                            + SuggestedCommands.of(globals())
-                                    .address(Step.run("feature-level", "raise")));
+                            + SuggestedCommands.of(globals()).address(record));
         }
     }
 
@@ -401,6 +407,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 StoppedNode.read(directory, globals().delayedProgress(), rows.decoder, show);
         rows.catchUp();
         rows.listing.end();
+        explainMissingCallers(rows, null);
         if (start.index == begin()) {
             sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
         }

@@ -31,8 +31,7 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
                         + " callers' names in the log. Level 5 makes the history's files smaller."
                         + " Every member must support it. " + FINAL,
                 "Run this to finish an upgrade. A new cluster rises by itself when a feature"
-                        + " needs it, so it needs this command only if its log is to name the"
-                        + " callers before that.");
+                        + " needs it.");
         options.describe(syntax);
         syntax.examples("raftctl feature-level raise --dry-run", "raftctl feature-level raise");
     }

@@ -51,9 +51,6 @@ public record LogEntry(
             long sequence,
             boolean isExpiry,
             List<Operation> operations) {
-        /** The feature level from which writes name their callers. */
-        public static final int CALLER_LEVEL = Proposal.CALLER_LEVEL;
-
         /** How many characters of its id name a session. */
         public static final int SESSION_CHARS = 8;
 

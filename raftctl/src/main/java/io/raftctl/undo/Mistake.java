@@ -58,7 +58,7 @@ final class Mistake {
                             "no entry of " + range + " is by " + Phrases.or(by))
                     .withDetails(List.of(
                             mistake.others.isEmpty()
-                                    ? "they name no caller; writes do from feature level 4 on"
+                                    ? "they name no caller, because the cluster did not record any"
                                     : "their callers are "
                                             + Phrases.and(mistake.others.stream()
                                                     .limit(10)

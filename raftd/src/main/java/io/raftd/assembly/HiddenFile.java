@@ -29,7 +29,7 @@ record HiddenFile(DataFiles directory, String name) {
         }
     }
 
-    /** Replaces the file, so that a crash leaves the old text or the new one. */
+    /** Replaces the file durably, so that a crash leaves the old text or the new one. */
     void replace(String text) {
         String temporary = name + ".tmp";
         try (DataFiles files = directory.forAnotherThread()) {
@@ -37,6 +37,7 @@ record HiddenFile(DataFiles directory, String name) {
             files.write(temporary, 0, ByteBuffer.wrap(text.getBytes(UTF_8)));
             files.fsync(temporary);
             files.rename(temporary, name);
+            files.fsyncDirectory("");
         } catch (IOException e) {
             log.warn("cannot write {} in the data directory: {}", name, FileProblem.reason(e));
         }

@@ -23,6 +23,7 @@ import io.raftd.server.events.FileWarnings;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerNetwork;
 import java.util.Map;
@@ -49,7 +50,8 @@ public final class NodeAssembly {
     private final RunningClock clock;
     private final NodeRecorder recorder;
     private final UpgradeGrace grace;
-    private final MemberLimitsFile memberLimits;
+    private final MemberReportsFile memberLimits;
+    private final MemberReportsFile memberLevels;
     private final Housekeeping housekeeping;
     private final WriteTracer tracer;
     private final NodeGauges metrics;
@@ -77,7 +79,10 @@ public final class NodeAssembly {
         clock = new RunningClock(host.nanoTime());
         recorder = new NodeRecorder(stored, setup, resources, host);
         grace = new UpgradeGrace(stored.files(), recovered.isMember(), this::writeLater);
-        memberLimits = new MemberLimitsFile(stored.files(), this::writeLater);
+        memberLimits = new MemberReportsFile(
+                stored.files(), DirectoryLayout.MEMBER_LIMITS, this::writeLater);
+        memberLevels = new MemberReportsFile(
+                stored.files(), DirectoryLayout.MEMBER_LEVELS, this::writeLater);
         housekeeping = new Housekeeping(
                 setup.housekeeping(), setup.self(), background, this::writeLater, host::execute);
         tracer = new WriteTracer(
@@ -133,7 +138,7 @@ public final class NodeAssembly {
                 host.nanoTime());
         made.observe(tracer);
         made.listen(new FileWarnings(recorder::record, setup.housekeeping().data()));
-        made.recall(memberLimits.limits());
+        made.recall(memberLimits.reports(), memberLevels.reports());
         // What the autopilot mends wakes nobody up.
         made.recallDamage(options.autopilot() ? "" : stored.snapshotDamage());
         made.prioritize(setup.priority());
@@ -232,6 +237,7 @@ public final class NodeAssembly {
     /** Takes what a member has announced in a handshake. */
     public void met(ReplicaId peer, PeerCapabilities capabilities) {
         memberLimits.reported(peer, capabilities.maxStateBytes());
+        memberLevels.reported(peer, capabilities.featureLevel());
         host.offer(new Input.Met(peer, capabilities));
     }
 

@@ -8,6 +8,7 @@ import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * because a raise prevents a rollback to an older release.
  *
  * <p>The command waits here until the level is committed. It is refused unless every member has
- * reported that it supports the level, including learners and members that are down.
+ * reported that it supports the level, including learners and members that are down. A report to an
+ * earlier process of this node will do, so that a quorum is enough after a restart. Only a level
+ * that needs the operator also needs fresh reports, because a rollback may be in progress.
  */
 final class FeatureLevelRaiser {
     private final Raft raft;
@@ -122,11 +125,17 @@ final class FeatureLevelRaiser {
     @Nullable
     Refusal heldBack(int level) {
         for (Member m : raft.configuration().members()) {
-            if (!capabilities.supports(m.replica(), level)) {
+            if (!allows(m.replica(), level)) {
                 return heldBack(m, level);
             }
         }
         return null;
+    }
+
+    private boolean allows(ReplicaId member, int level) {
+        return level <= automatic
+                ? capabilities.lastLevel(member) >= level
+                : capabilities.supports(member, level);
     }
 
     private Refusal heldBack(Member m, int level) {

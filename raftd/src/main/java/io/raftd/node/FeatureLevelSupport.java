@@ -31,9 +31,14 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
         heldBackBy = List.copyOf(heldBackBy);
     }
 
-    /** Computes the supported level from the capabilities that members have reported so far. */
+    /**
+     * Computes the supported level from the capabilities that members have reported so far.
+     *
+     * @param usable the level that the cluster has or would rise to by itself, which a member
+     *     without a report is taken to support
+     */
     public static FeatureLevelSupport of(
-            Configuration c, Map<ReplicaId, PeerCapabilities> capabilities) {
+            Configuration c, Map<ReplicaId, PeerCapabilities> capabilities, int usable) {
         int newest = c.featureLevel();
         for (PeerCapabilities t : capabilities.values()) {
             newest = Math.max(newest, t.featureLevel());
@@ -42,8 +47,7 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
         List<Laggard> laggards = new ArrayList<>();
         for (Member m : c.members()) {
             PeerCapabilities t = capabilities.get(m.replica());
-            // Without a report, assume that the member supports exactly the current level.
-            int supported = t == null ? c.featureLevel() : t.featureLevel();
+            int supported = t == null ? usable : t.featureLevel();
             if (supported < newest) {
                 laggards.add(new Laggard(m.replica().node(), t == null ? 0 : supported));
                 highest = Math.min(highest, supported);

@@ -15,8 +15,11 @@ import java.util.stream.Stream;
 /**
  * Remembers two values that each cluster member reported in its last handshake: its highest feature
  * level (which kinds of entry it understands) and its size limit for the state machine. They are
- * not forgotten when the member goes down. Until its first handshake with this process, its level
- * is unknown, and its limit is the one that an earlier process knew.
+ * not forgotten when the member goes down. Until its first handshake with this process, it counts
+ * with the values that an earlier process knew.
+ *
+ * <p>Such an earlier level may be out of date, because the member can have been downgraded since.
+ * So it may let the cluster's level rise, but never decides what is sent to the member.
  */
 final class MemberCapabilities {
     private final ReplicaId self;
@@ -30,6 +33,7 @@ final class MemberCapabilities {
     private Configuration configuration;
     private Map<ReplicaId, PeerCapabilities> known = Map.of();
     private Map<UUID, Long> earlierLimits = Map.of();
+    private Map<UUID, Long> earlierLevels = Map.of();
     private List<Limit> limits = List.of();
     private int common;
 
@@ -79,8 +83,7 @@ final class MemberCapabilities {
             }
         }
         common = next.members().stream()
-                .map(m -> reported.get(m.replica()))
-                .mapToInt(each -> each == null ? Configuration.FIRST_LEVEL : each.featureLevel())
+                .mapToInt(m -> lastLevel(m.replica()))
                 .min()
                 .orElse(Configuration.FIRST_LEVEL);
         known = Collections.unmodifiableMap(members);
@@ -104,8 +107,22 @@ final class MemberCapabilities {
                 : capabilities.maxStateBytes();
     }
 
-    void recall(Map<UUID, Long> limits) {
+    /**
+     * Returns the level that the replica last reported to this process or an earlier one, or else
+     * the first level.
+     */
+    int lastLevel(ReplicaId replica) {
+        PeerCapabilities fresh = reported.get(replica);
+        Long earlier = earlierLevels.get(replica.disk());
+        if (fresh != null) {
+            return fresh.featureLevel();
+        }
+        return earlier == null ? Configuration.FIRST_LEVEL : earlier.intValue();
+    }
+
+    void recall(Map<UUID, Long> limits, Map<UUID, Long> levels) {
         earlierLimits = limits;
+        earlierLevels = levels;
         use(configuration);
     }
 
@@ -121,14 +138,14 @@ final class MemberCapabilities {
     }
 
     /**
-     * Returns the capabilities of this node and of every member that has reported them. The map is
-     * immutable.
+     * Returns the capabilities of this node and of every member that has reported them to this
+     * process. The map is immutable.
      */
     Map<ReplicaId, PeerCapabilities> known() {
         return known;
     }
 
-    /** Returns whether the replica can read data written at the given feature level. */
+    /** Returns whether the replica has told this process that it can read data of this level. */
     boolean supports(ReplicaId replica, int featureLevel) {
         PeerCapabilities capabilities = reported.get(replica);
         return featureLevel == Configuration.FIRST_LEVEL

@@ -192,10 +192,13 @@ public final class Node {
         }
     }
 
-    /** Sets the state limits that members reported before this process started, by disk id. */
-    public void recall(Map<UUID, Long> limits) {
+    /**
+     * Sets the state limits and the feature levels that members reported before this process
+     * started, by disk id.
+     */
+    public void recall(Map<UUID, Long> limits, Map<UUID, Long> levels) {
         if (cluster != null) {
-            cluster.capabilities.recall(limits);
+            cluster.capabilities.recall(limits, levels);
         }
     }
 

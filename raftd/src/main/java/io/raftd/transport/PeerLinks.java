@@ -267,11 +267,14 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
     InboundLink accept(Hello hello) throws IOException {
         InboundLink caller = new InboundLink(hello, this);
         if (hello.getPurpose() == Purpose.PEER) {
-            events.met(
-                    caller.from,
-                    new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes()));
-            addresses.announce(caller);
             PeerLink member = peers.get(caller.from);
+            int level = hello.getFeatureLevel();
+            // The caller may run a newer release on a copy of the member's directory. Entries go
+            // to the process at the end of this node's own link, so the caller cannot speak for it.
+            if (member == null || !member.isReady() || member.supports(level)) {
+                events.met(caller.from, new PeerCapabilities(level, hello.getMaxStateBytes()));
+            }
+            addresses.announce(caller);
             if (member == null) {
                 callBacks.calledBy(caller);
             } else {

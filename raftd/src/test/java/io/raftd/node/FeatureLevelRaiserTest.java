@@ -13,6 +13,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,11 @@ class FeatureLevelRaiserTest {
 
     /** {@code other} is the level that n2 has reported, or 0 if it has not. */
     private static int usableLevel(UUID cluster, int level, int other) {
+        return raiser(cluster, level, other, Map.of()).usableLevel();
+    }
+
+    private static FeatureLevelRaiser raiser(
+            UUID cluster, int level, int other, Map<UUID, Long> earlier) {
         Configuration members = Configuration.of(
                         List.of(new Member(N1, "n1:1"), new Member(N2, "n2:1")))
                 .atLevel(level);
@@ -34,11 +40,21 @@ class FeatureLevelRaiserTest {
                 new StoredState(HardState.NONE, null, log),
                 0);
         var capabilities = new MemberCapabilities(N1, new PeerCapabilities(3, 0), members);
+        capabilities.recall(Map.of(), earlier);
         if (other > 0) {
             capabilities.met(N2, new PeerCapabilities(other, 0));
         }
-        return new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(cluster))
-                .usableLevel();
+        return new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(cluster));
+    }
+
+    @Test
+    void onlyALevelThatNeedsTheOperatorNeedsFreshReports() {
+        Map<UUID, Long> earlier = Map.of(N2.disk(), 3L);
+        assertThat(raiser(ClusterIds.founded(RANDOM, 3), 1, 0, earlier).heldBack(3))
+                .isNull();
+        assertThat(raiser(RANDOM, 1, 0, earlier).heldBack(2)).isNull();
+        assertThat(raiser(RANDOM, 1, 0, earlier).heldBack(3)).isNotNull();
+        assertThat(raiser(RANDOM, 1, 3, earlier).heldBack(3)).isNull();
     }
 
     @Test

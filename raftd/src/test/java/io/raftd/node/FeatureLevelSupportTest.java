@@ -36,7 +36,7 @@ class FeatureLevelSupportTest {
                 capabilities.put(member(i + 1).replica(), new PeerCapabilities(levels[i], 0));
             }
         }
-        return FeatureLevelSupport.of(c, capabilities);
+        return FeatureLevelSupport.of(c, capabilities, c.featureLevel());
     }
 
     @Test
@@ -58,6 +58,14 @@ class FeatureLevelSupportTest {
         assertThat(support(CLUSTER.atLevel(2), 2, 0, 2))
                 .as("no member holds back a level that the cluster has already reached")
                 .isEqualTo(new FeatureLevelSupport(2, List.of()));
+    }
+
+    @Test
+    void silentMemberDoesNotHoldBackALevelToWhichTheClusterWouldRise() {
+        Map<ReplicaId, PeerCapabilities> own =
+                Map.of(member(1).replica(), new PeerCapabilities(3, 0));
+        assertThat(FeatureLevelSupport.of(CLUSTER, own, 3))
+                .isEqualTo(new FeatureLevelSupport(3, List.of()));
     }
 
     @Test

@@ -480,7 +480,7 @@ final class Incarnation implements NodeHost {
 
     /**
      * Checks that a leader raises the cluster's feature level only after every member has announced
-     * support for the new level.
+     * support for the new level. An announcement to this process overrides all earlier ones.
      */
     private void checkLevel(Configuration next) {
         Configuration before = status == null ? null : status.membership().configuration();
@@ -492,7 +492,10 @@ final class Incarnation implements NodeHost {
         }
         for (Member m : next.members()) {
             boolean isSelf = m.replica().equals(recovered.self());
-            int supported = isSelf ? machine.release() : peerLevels.getOrDefault(m.replica(), 0);
+            int supported = isSelf
+                    ? machine.release()
+                    : peerLevels.getOrDefault(
+                            m.replica(), world.releases().highestAnnounced(m.replica()));
             Violation.unless(
                     supported >= level,
                     "Feature level: %s raises the level to %d, but %s reported that it"
@@ -507,7 +510,13 @@ final class Incarnation implements NodeHost {
     /** Handles a handshake in which a peer announces its feature level. */
     void met(ReplicaId peer, PeerCapabilities capabilities) {
         peerLevels.put(peer, capabilities.featureLevel());
-        assembly.met(peer, capabilities);
+        world.releases().announced(peer, capabilities.featureLevel());
+        if (machine.release() == MixedReleases.OLD) {
+            // That release leaves the files with the members' reports as they are.
+            offer(new Input.Met(peer, capabilities));
+        } else {
+            assembly.met(peer, capabilities);
+        }
     }
 
     void stallUntil(long time, Runnable onEffect) {

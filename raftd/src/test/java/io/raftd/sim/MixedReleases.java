@@ -5,11 +5,14 @@ import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.SnapshotPoint;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -26,6 +29,8 @@ final class MixedReleases {
 
     /** The commands that need the newest level. */
     private final Set<ByteBuffer> newer = new HashSet<>();
+
+    private final Map<ReplicaId, Integer> highestAnnounced = new HashMap<>();
 
     /**
      * If {@code mixed} is false, all nodes run the same release, and no command needs the newest
@@ -54,6 +59,15 @@ final class MixedReleases {
         if (featureLevel > OLD) {
             newer.add(ByteBuffer.wrap(command));
         }
+    }
+
+    void announced(ReplicaId replica, int featureLevel) {
+        highestAnnounced.merge(replica, featureLevel, Math::max);
+    }
+
+    /** Returns the highest level that any node can remember of the replica, or 0. */
+    int highestAnnounced(ReplicaId replica) {
+        return highestAnnounced.getOrDefault(replica, 0);
     }
 
     /** Checks a message that a node receives. */

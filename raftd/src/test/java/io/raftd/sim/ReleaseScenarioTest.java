@@ -20,6 +20,7 @@ import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message;
 import io.raftd.storage.Identity;
+import io.raftd.storage.file.DirectoryLayout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -148,21 +149,80 @@ class ReleaseScenarioTest {
         assertWriteSucceeds();
     }
 
-    @Case("S33/level")
-    @Test
-    void deadMemberWithUnknownLevelBlocksTheRaise() {
-        SimNode dead = cluster.followers().get(0);
-        cluster.nodes().forEach(SimNode::kill);
-        cluster.nodes().stream().filter(node -> node != dead).forEach(SimNode::start);
+    private void startAllBut(SimNode absent) {
+        cluster.nodes().stream().filter(node -> node != absent).forEach(SimNode::start);
         cluster.await(
                 "a leader is elected",
                 2 * LONGEST_TIMEOUT,
                 () -> cluster.world().leader() != null);
         cluster.write();
+    }
+
+    /** The leader is the one that stays down, so the followers must have remembered its level. */
+    @Case("S33/level")
+    @Test
+    void quorumRaisesTheLevelAfterAPowerCut() {
+        SimNode dead = cluster.leader();
+        cluster.nodes().forEach(SimNode::losePower);
+        startAllBut(dead);
+        assertWriteSucceeds();
+    }
+
+    @Case("S33/level")
+    @Test
+    void deadMemberWithUnknownLevelBlocksTheRaise() {
+        SimNode dead = cluster.followers().get(0);
+        cluster.nodes().forEach(SimNode::kill);
+        cluster.nodes().forEach(node -> node.files().remove(DirectoryLayout.MEMBER_LEVELS));
+        startAllBut(dead);
         assertWriteIsRefused();
         dead.start();
         cluster.run(LONGEST_TIMEOUT);
         assertWriteSucceeds();
+    }
+
+    @Case("S33/level")
+    @Test
+    void downgradeIsRememberedToo() {
+        SimNode older = cluster.followers().get(0);
+        older.install(MixedReleases.OLD);
+        cluster.run(LONGEST_TIMEOUT);
+        cluster.nodes().forEach(SimNode::losePower);
+        startAllBut(older);
+        assertWriteIsRefused();
+    }
+
+    @Case("S33/level")
+    @Test
+    void freshReportOverridesTheRememberedLevel() {
+        SimNode older = cluster.followers().get(0);
+        cluster.nodes().forEach(SimNode::kill);
+        older.install(MixedReleases.OLD);
+        startAllBut(older);
+        older.start();
+        cluster.run(LONGEST_TIMEOUT);
+        assertWriteIsRefused();
+    }
+
+    /**
+     * All nodes go back to the old release, which does not update the remembered levels. Two are
+     * upgraded again while the third is down, and so take it for a new one.
+     */
+    @Case("S33/level")
+    @Test
+    void outdatedMemoryLetsNoNewerEntriesThrough() {
+        SimNode older = cluster.followers().get(0);
+        cluster.nodes().forEach(SimNode::kill);
+        cluster.nodes().forEach(node -> node.install(MixedReleases.OLD));
+        cluster.nodes().forEach(SimNode::start);
+        cluster.run(2 * LONGEST_TIMEOUT);
+        long last = lastIndex(older);
+        cluster.nodes().forEach(SimNode::kill);
+        cluster.nodes().stream().filter(node -> node != older).forEach(node -> node.install(NEW));
+        startAllBut(older);
+        assertWriteSucceeds();
+        older.start();
+        assertStaysBehindUntilUpgraded(older, last);
     }
 
     /**
@@ -178,6 +238,10 @@ class ReleaseScenarioTest {
         assertWriteSucceeds();
         long last = lastIndex(older);
         cluster.network().heal();
+        assertStaysBehindUntilUpgraded(older, last);
+    }
+
+    private void assertStaysBehindUntilUpgraded(SimNode older, long last) {
         cluster.run(3 * LONGEST_TIMEOUT);
         assertThat(lastIndex(older)).isEqualTo(last);
         assertThat(older.release()).isEqualTo(MixedReleases.OLD);

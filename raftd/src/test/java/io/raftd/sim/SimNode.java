@@ -361,6 +361,13 @@ public final class SimNode {
         return running && release == next;
     }
 
+    /** Begins a handshake on {@code wire}, in which this node announces its feature level. */
+    void greets(SimWire wire, SimNode to) {
+        if (process != null && process.wire() == wire && to.process != null) {
+            to.process.met(process.recovered().self(), capabilities());
+        }
+    }
+
     /** Completes a handshake on {@code wire}, in which the peer announces its feature level. */
     void connected(SimWire wire, SimNode to) {
         if (process != null && process.wire() == wire && to.process != null) {

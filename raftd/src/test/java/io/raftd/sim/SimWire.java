@@ -65,6 +65,7 @@ final class SimWire implements PeerNetwork {
         }
         world.network().send(from.endpoint(), to.endpoint(), () -> {
             if (to.isUp() && to.starts() == process) {
+                from.greets(this, to);
                 world.network().send(to.endpoint(), from.endpoint(), () -> {
                     if (to.starts() == process && !Objects.equals(connected.get(to), process)) {
                         connected.put(to, process);
@@ -92,8 +93,10 @@ final class SimWire implements PeerNetwork {
             peers.add(m.replica());
             if (!before.contains(m.replica())) {
                 // Force a new handshake, in which the new member announces the features that it
-                // supports.
-                connected.remove(world.node(m.replica().node()));
+                // supports. Followers too connect to each other at once.
+                SimNode to = world.node(m.replica().node());
+                connected.remove(to);
+                isConnected(to);
             }
         }
     }

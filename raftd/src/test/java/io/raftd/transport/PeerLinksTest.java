@@ -113,6 +113,30 @@ class PeerLinksTest {
                 .contains(new Input.Met(SampleMessages.N1, TestNode.CAPABILITIES));
     }
 
+    @Case("S33/level")
+    @Test
+    void copyWithANewerReleaseDoesNotSpeakForTheMember() {
+        TestNode n2 = nodeWithLongTimeout(SampleMessages.N2);
+        TestNode copy = new TestNode(
+                SampleMessages.N2,
+                SampleMessages.CLUSTER,
+                0,
+                1000,
+                null,
+                PeerCapabilities.THIS_RELEASE);
+        TestNode leader = nodeWithLongTimeout(SampleMessages.N1);
+        open.add(copy);
+        leader.connect(n2.member());
+        leader.sendUntilReceived(HELLO, n2);
+
+        copy.connect(leader.member());
+        copy.sendUntilReceived(
+                new Message.TimeoutNow(SampleMessages.N2, SampleMessages.N1, 7), leader);
+
+        assertThat(leader.met)
+                .containsOnly(new Input.Met(SampleMessages.N2, TestNode.CAPABILITIES));
+    }
+
     /**
      * The raftd release on n2 is too old to read the cluster's data. Both nodes must report that n2
      * needs an upgrade.

@@ -328,7 +328,8 @@ public final class StatusReport {
             status.setMaxFeatureLevel(own == null ? 0 : own.featureLevel());
             return;
         }
-        FeatureLevelSupport support = FeatureLevelSupport.of(c, now.membership().capabilities());
+        FeatureLevelSupport support = FeatureLevelSupport.of(
+                c, now.membership().capabilities(), now.membership().usableLevel());
         status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(support.highest());
         if (now.cluster() != null) {
             status.setAutomaticFeatureLevel(ClusterIds.automaticLevel(now.cluster()));

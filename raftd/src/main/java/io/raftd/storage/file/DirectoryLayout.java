@@ -36,6 +36,7 @@ public final class DirectoryLayout {
 
     public static final String BACKUP_TIME = ".backup-time";
     public static final String LOG_REWRITTEN = ".log-rewritten";
+    public static final String MEMBER_LEVELS = ".member-levels";
     public static final String MEMBER_LIMITS = ".member-limits";
     public static final String RIGHTS_REVISION = ".rights-revision";
     public static final String STATE_LIMITED = ".state-limited";
@@ -57,6 +58,7 @@ public final class DirectoryLayout {
             BALLAST,
             BACKUP_TIME,
             LOG_REWRITTEN,
+            MEMBER_LEVELS,
             MEMBER_LIMITS,
             RIGHTS_REVISION,
             STATE_LIMITED);

@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class MemberLimitsFileTest {
+class MemberReportsFileTest {
     private final CrashableFiles directory = new CrashableFiles();
 
-    private MemberLimitsFile open() {
-        return new MemberLimitsFile(directory, Runnable::run);
+    private MemberReportsFile open() {
+        return new MemberReportsFile(directory, ".member-limits", Runnable::run);
     }
 
     @Test
     void lastReportOutlivesTheProcessAndReplacesADamagedFile() {
         ReplicaId n2 = new ReplicaId("n2", new UUID(2, 2));
         directory.put(".member-limits", new byte[] {'?'});
-        assertThat(open().limits()).isEmpty();
+        assertThat(open().reports()).isEmpty();
         open().reported(n2, 7);
         open().reported(n2, 5);
-        assertThat(open().limits()).isEqualTo(Map.of(n2.disk(), 5L));
+        assertThat(open().reports()).isEqualTo(Map.of(n2.disk(), 5L));
     }
 }
