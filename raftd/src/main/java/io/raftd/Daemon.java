@@ -141,6 +141,7 @@ final class Daemon {
         links = new PeerLinks(dialer, local, timeoutMs, host);
 
         assembly = new NodeAssembly(stored, setup, resources(stored, instruments, fatal), host);
+        assembly.setZone(config.zone());
         node = assembly.node();
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         links.timeWith(assembly.tracer());
@@ -286,6 +287,11 @@ final class Daemon {
                 node.prioritize(priority);
             }
         });
+    }
+
+    /** Changes the zone that the node reports. Any thread may call this. */
+    void setZone(String zone) {
+        loop.execute(() -> assembly.setZone(zone));
     }
 
     NodeStatus status() {

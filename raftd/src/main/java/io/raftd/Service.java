@@ -496,8 +496,10 @@ final class Service {
             }
             Level level = DaemonConfig.level(current);
             int priority = DaemonConfig.leaderPriority(current);
+            String zone = DaemonConfig.zone(current);
             if (running != null) {
                 running.prioritize(priority);
+                running.setZone(zone);
             }
             diagnostics.setLevel(level);
             inForce = describe(options.reloadedFrom(current));

@@ -208,6 +208,10 @@ public enum FindingCode {
     EVEN_VOTERS(note()),
     SINGLE_VOTER(note()),
     SHARED_HOST(note()),
+    /** The cluster loses its quorum if one particular zone fails. */
+    ZONE_HOLDS_QUORUM(note()),
+    /** A voter reports no zone, although others do. */
+    ZONE_UNSET(note()),
     /** A node is waiting to be added to the cluster. */
     WAITING(note()),
     /**

@@ -7,6 +7,7 @@ import io.raftctl.diagnosis.SettingFindings;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One check of {@code raftctl doctor}. A check is a pure function of the collected facts. */
 interface DoctorCheck {
@@ -18,7 +19,7 @@ interface DoctorCheck {
             Map.entry("state", new DigestCheck()),
             Map.entry("history", new DivergenceCheck()),
             Map.entry("configuration", new ConfigurationCheck()),
-            Map.entry("hosts", new SharedHostCheck()),
+            Map.entry("hosts", both(new SharedHostCheck(), new ZoneCheck())),
             Map.entry("strangers", facts -> NonMemberFindings.of(facts.now())),
             Map.entry("autopilot", new AutopilotCheck()),
             Map.entry("replication", new ReplicationCheck()),
@@ -36,6 +37,12 @@ interface DoctorCheck {
                     facts -> SettingFindings.differences(SettingFindings.members(facts.now()))),
             Map.entry("passwords", new PasswordCheck()),
             Map.entry("faults", new InjectedFaultCheck()));
+
+    private static DoctorCheck both(DoctorCheck first, DoctorCheck second) {
+        return facts -> Stream.of(first, second)
+                .flatMap(check -> check.examine(facts).stream())
+                .toList();
+    }
 
     /** Returns the findings, or an empty list if there is nothing to report. */
     List<Finding> examine(ClusterFacts facts);

@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftctl.cluster.ZoneReport;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
@@ -23,11 +24,17 @@ public record ChangeDescription(String done, List<String> notes) {
      * Returns the lines that describe the planned change. They are printed by a dry run, and before
      * the user is asked to confirm.
      */
-    List<String> plan(MembersChanged planned) {
+    List<String> plan(MembersChanged planned, ZoneChange zones) {
         List<String> lines = new ArrayList<>(
                 nowAndAfter(voters(planned.getBefore()), voters(planned.getAfter())));
+        lines.addAll(1, indented(zones.before()));
+        lines.addAll(indented(zones.after()));
         lines.addAll(notes);
         return lines;
+    }
+
+    private static List<String> indented(ZoneReport zones) {
+        return zones.lines().stream().map(line -> "       " + line).toList();
     }
 
     /** Returns the line that reports the completed change. */

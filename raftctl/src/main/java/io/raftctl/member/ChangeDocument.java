@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftctl.cluster.ZoneReport;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
@@ -13,6 +14,7 @@ record ChangeDocument(
         ChangeDescription description,
         boolean dryRun,
         MembersChanged changed,
+        ZoneChange zones,
         List<String> warnings)
         implements Document {
     @Override
@@ -20,9 +22,12 @@ record ChangeDocument(
         if (changed.getUnchanged()) {
             page.line("unchanged");
         } else if (dryRun) {
-            description.plan(changed).forEach(page::line);
+            description.plan(changed, zones).forEach(page::line);
         } else {
             page.line(description.result(changed));
+            if (zones.changesVoters()) {
+                zones.after().lines().forEach(page::line);
+            }
         }
     }
 
@@ -31,21 +36,22 @@ record ChangeDocument(
         json.put("changed", !changed.getUnchanged() && !dryRun)
                 .put("dryRun", dryRun)
                 .put("configIndex", changed.getConfigIndex());
-        quorum(json, "before", changed.getBefore());
-        quorum(json, "after", changed.getAfter());
+        quorum(json, "before", changed.getBefore(), zones.before());
+        quorum(json, "after", changed.getAfter(), zones.after());
         json.array("voters", changed.getVotersList(), ChangeDocument::member)
                 .array("learners", changed.getLearnersList(), ChangeDocument::member)
                 .strings("checks", changed.getChecksList())
                 .strings("warnings", warnings);
     }
 
-    private static void quorum(Json json, String name, MembersChanged.Quorum quorum) {
+    private static void quorum(
+            Json json, String name, MembersChanged.Quorum quorum, ZoneReport zones) {
         json.object(
                 name,
-                () -> json.put("voters", quorum.getVoters())
+                () -> zones.json(json.put("voters", quorum.getVoters())
                         .put("needed", quorum.getNeeded())
                         .put("reachable", quorum.getReachable())
-                        .put("canLose", quorum.getCanLose()));
+                        .put("canLose", quorum.getCanLose())));
     }
 
     private static void member(Json json, MemberInfo member) {

@@ -15,6 +15,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,9 @@ public final class ChangeRequester implements Closeable {
     private final Set<String> warnings = new LinkedHashSet<>();
     private ClusterView latest;
     private @Nullable Long ifConfig;
+
+    /** The final voters of the last {@link #estimate}, or null. */
+    private @Nullable Voters<NodeView> estimated;
 
     /** Probes the cluster. Fails if no node answers or no cluster has formed. */
     public ChangeRequester(Globals globals, ChangeOptions options) {
@@ -112,38 +117,50 @@ public final class ChangeRequester implements Closeable {
 
     /** Shows the plan and asks the question, unless {@code --yes} was given. */
     void confirm(ChangeDescription description, MembersChanged plan, String question) {
-        globals.confirmation().ask(question, description.plan(plan).toArray(String[]::new));
+        globals.confirmation()
+                .ask(question, description.plan(plan, zones(plan, true)).toArray(String[]::new));
     }
 
     /**
      * Returns the plan for a change with several steps. This estimates the final margin, because
-     * the leader plans only one step at a time.
+     * the leader plans only one step at a time. A plan that is shown afterwards describes the zones
+     * of these final voters.
      *
      * @param staying the members that will vote
-     * @param joining how many further nodes will vote. They are assumed to work.
+     * @param joining the further nodes that will vote. They are assumed to work.
      */
-    MembersChanged estimate(Predicate<NodeView> staying, int joining) {
-        Voters<NodeView> now = view.voters();
+    MembersChanged estimate(Predicate<NodeView> staying, List<ProbedNode> joining) {
         List<NodeView> next =
                 new ArrayList<>(view.members().stream().filter(staying).toList());
-        Voters<NodeView> later = now;
-        for (int i = 0; i < joining; i++) {
-            NodeView joiner = new NodeView(
-                    null,
-                    "joiner " + i,
-                    null,
-                    NodeView.Membership.NONE,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null);
+        Voters<NodeView> later = view.voters();
+        for (ProbedNode node : joining) {
+            NodeView joiner = outsider(node.id(), node.diskId(), node.status());
             next.add(joiner);
             later = later.with(joiner);
         }
-        return currentMembers()
-                .setAfter(quorum(later.changingTo(next).changed().margin()))
-                .build();
+        estimated = later.changingTo(next).changed();
+        return currentMembers().setAfter(quorum(estimated.margin())).build();
+    }
+
+    private static NodeView outsider(String id, @Nullable String disk, @Nullable Status status) {
+        return new NodeView(id, id, disk, NodeView.Membership.NONE, status, null, null, null, null);
+    }
+
+    private ZoneChange zones(MembersChanged changed, boolean isPlan) {
+        if (isPlan && estimated != null) {
+            return ZoneChange.of(view.voters(), estimated);
+        }
+        List<NodeView> next = changed.getVotersList().stream().map(this::seen).toList();
+        return ZoneChange.of(view.voters(), latest.voters().changingTo(next).changed());
+    }
+
+    /** A voter that somebody else has added since the last poll counts as down. */
+    private NodeView seen(MemberInfo voter) {
+        String disk = MemberArguments.diskId(voter.getDisk());
+        return latest.members().stream()
+                .filter(member -> Objects.equals(member.diskId(), disk))
+                .findFirst()
+                .orElseGet(() -> outsider(voter.getNode(), disk, null));
     }
 
     /** Fails if another data directory answers under the member's name. */
@@ -301,10 +318,15 @@ public final class ChangeRequester implements Closeable {
     }
 
     void print(ChangeDescription description, MembersChanged changed) {
+        boolean dryRun = options.isDryRun();
         globals.output()
                 .print(new ChangeDocument(
-                        description, options.isDryRun(), changed, List.copyOf(warnings)));
-        if (!options.isDryRun()) {
+                        description,
+                        dryRun,
+                        changed,
+                        zones(changed, dryRun),
+                        List.copyOf(warnings)));
+        if (!dryRun) {
             EndpointAdvice.give(globals, view, changed);
         }
     }

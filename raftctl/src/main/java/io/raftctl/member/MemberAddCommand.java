@@ -16,6 +16,7 @@ import io.raftd.text.Step;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +130,8 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                 .checkCanJoin(changes, false);
         if (options.isDryRun()) {
             return withPromotion(
-                    changes.plan(node.asLearner(false)), changes.estimate(NodeView::isVoter, 1));
+                    changes.plan(node.asLearner(false)),
+                    () -> changes.estimate(NodeView::isVoter, List.of(node)));
         }
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             return finish(join, node.name(), join.admit(node, node.asLearner(false)));
@@ -165,7 +167,8 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         if (options.isDryRun()) {
             return withPromotion(
                     changes.currentMembers().build(),
-                    changes.estimate(each -> each.isVoter() || each.equals(member), 0));
+                    () -> changes.estimate(
+                            each -> each.isVoter() || each.equals(member), List.of()));
         }
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             join.track(name);
@@ -204,9 +207,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
      * Adjusts the result of a dry run to count the learner as a voter. This is computed here,
      * because the leader rejects even a dry run of the promotion until the learner has caught up.
      */
-    private MembersChanged withPromotion(MembersChanged plan, MembersChanged estimate) {
+    private MembersChanged withPromotion(MembersChanged plan, Supplier<MembersChanged> estimate) {
         return staysLearner()
                 ? plan
-                : plan.toBuilder().setAfter(estimate.getAfter()).build();
+                : plan.toBuilder().setAfter(estimate.get().getAfter()).build();
     }
 }

@@ -148,6 +148,6 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
 
     private static MembersChanged estimate(
             ChangeRequester changes, Map<String, Endpoint> wanted, List<ProbedNode> joiningNodes) {
-        return changes.estimate(node -> wanted.containsKey(node.name()), joiningNodes.size());
+        return changes.estimate(node -> wanted.containsKey(node.name()), joiningNodes);
     }
 }

@@ -280,6 +280,6 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 node -> node.isVoter()
                         ? !node.equals(old)
                         : MemberArguments.exactly(node).equals(successor.name()),
-                successor.joining() == null ? 0 : 1);
+                successor.joining() == null ? List.of() : List.of(successor.joining()));
     }
 }

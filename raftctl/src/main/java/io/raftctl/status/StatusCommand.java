@@ -28,6 +28,7 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                 "Show the cluster and its nodes",
                 "The first line shows the health, the leader, and how many more voters can fail."
                         + " LAG is the number of log entries that a node still has to receive.",
+                "If nodes have raftd's --zone, the next line says which zones can fail.",
                 "The field 'state' shows the memory used by all keys and client sessions,"
                         + " and the limit for that memory. A session is the cluster's record of"
                         + " one client's writes. The session ensures that a retried write takes"

@@ -5,6 +5,7 @@ import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.FeatureLevelStatus;
 import io.raftctl.cluster.LastBackup;
 import io.raftctl.cluster.PlainPasswords;
+import io.raftctl.cluster.ZoneReport;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Findings;
@@ -113,6 +114,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     private void overview(TextPage page) {
         ClusterSummary summary = ClusterSummary.of(view);
         page.line(summary.tone(), summary.word(), summary.afterWord());
+        ZoneReport.of(view).lines().forEach(page::line);
         ClusterSummary.relays(view).forEach(page::line);
         if (page.style().wide() && view.clusterId() != null) {
             page.line("cluster " + view.clusterId() + ", commit index " + view.commitIndex());
@@ -152,6 +154,9 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     private List<Column<NodeView>> columns() {
         List<Column<NodeView>> columns = new ArrayList<>();
         columns.add(Column.of("NODE", NodeView::id));
+        if (view.nodes().stream().anyMatch(node -> ZoneReport.zone(node) != null)) {
+            columns.add(Column.<NodeView>of("ZONE", ZoneReport::zone));
+        }
         columns.add(Column.of("ROLE", node -> NodeStateText.role(view, node)));
         columns.add(Column.<NodeView>of("STATE", node -> NodeStateText.of(view, node))
                 .toned(node -> NodeStateText.tone(view, node)));
@@ -206,6 +211,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                         (entry, alarm) ->
                                 entry.put("code", alarm.code()).put("node", alarm.node()));
         quorum(json, view);
+        ZoneReport.of(view).json(json);
         json.array("nodes", view.nodes(), StatusDocument::node);
         json.array(
                 "joiners",
@@ -258,6 +264,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         json.put("id", node.id())
                 .put("address", node.address())
                 .put("diskId", node.diskId())
+                .put("zone", ZoneReport.zone(node))
                 .put("reachable", node.isReachable())
                 .put("reachableFromLeader", progress == null ? null : progress.reachable())
                 .put("askedThrough", node.contact().relay())

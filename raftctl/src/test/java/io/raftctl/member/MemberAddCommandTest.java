@@ -114,9 +114,11 @@ class MemberAddCommandTest {
                         "checks",
                         "warnings");
         assertThat(json.get("before"))
-                .hasToString("{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}");
+                .hasToString(
+                        "{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1,\"zones\":null}");
         assertThat(json.get("after"))
-                .hasToString("{\"voters\":4,\"needed\":3,\"reachable\":4,\"canLose\":1}");
+                .hasToString(
+                        "{\"voters\":4,\"needed\":3,\"reachable\":4,\"canLose\":1,\"zones\":null}");
         assertThat(json.getAsJsonArray("voters").get(3).getAsJsonObject().keySet())
                 .containsExactly("id", "address", "diskId");
     }

@@ -35,7 +35,7 @@ final class ConfigurationPage {
                         + " and exits with status 2.")
                 .paragraph("`raftd check --config FILE` checks the file without starting a "
                         + "node. On SIGHUP, a running node reloads `log-level`, `leader-priority`, "
-                        + "the access rules and its TLS files.");
+                        + "`zone`, the access rules and its TLS files.");
         page.section("KEYS");
         for (DaemonFacts.Key key : DaemonFacts.keys()) {
             page.item(

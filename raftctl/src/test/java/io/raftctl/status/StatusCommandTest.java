@@ -84,6 +84,7 @@ class StatusCommandTest {
                         "commitIndex",
                         "alarms",
                         "quorum",
+                        "zones",
                         "nodes",
                         "joiners",
                         "autopilot",
@@ -92,7 +93,7 @@ class StatusCommandTest {
                 .hasToString("{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}");
         JsonObject node = status.getAsJsonArray("nodes").get(0).getAsJsonObject();
         assertThat(String.join(" ", node.keySet()))
-                .isEqualTo("id address diskId reachable reachableFromLeader askedThrough"
+                .isEqualTo("id address diskId zone reachable reachableFromLeader askedThrough"
                         + " upAccordingTo error role state voter autopilot"
                         + " term votedFor leader commitIndex appliedIndex firstIndex lastIndex"
                         + " lastTerm matchIndex lagEntries lastContactMs snapshotIndex"

@@ -234,6 +234,11 @@ public final class NodeAssembly {
         }
     }
 
+    /** Sets the zone in the node's status. An empty string means none. */
+    public void setZone(String zone) {
+        report.setZone(zone);
+    }
+
     /** Takes what a member has announced in a handshake. */
     public void met(ReplicaId peer, PeerCapabilities capabilities) {
         memberLimits.reported(peer, capabilities.maxStateBytes());

@@ -29,6 +29,7 @@ import org.slf4j.event.Level;
  * The daemon's configuration, parsed and validated.
  *
  * @param data the data directory
+ * @param zone the node's zone, or empty if it has none
  * @param faultInjection whether clients may inject faults into the node
  * @param etcd whether the node serves etcd's API
  * @param tls the TLS settings, or null if the node does not use TLS
@@ -40,6 +41,7 @@ public record DaemonConfig(
         Seeds seeds,
         Timing timing,
         int leaderPriority,
+        String zone,
         Limits limits,
         KeepLog keepLog,
         Logging logging,
@@ -161,6 +163,7 @@ public record DaemonConfig(
                                 Setting.SLOW_WRITE,
                                 text -> Setting.SLOW_WRITE.within(text, Quantities::duration))),
                 leaderPriority(options),
+                zone(options),
                 new Limits(
                         size(options, Setting.SEGMENT_SIZE),
                         new SnapshotPolicy(
@@ -281,6 +284,20 @@ public record DaemonConfig(
                         Setting.LEADER_PRIORITY,
                         text -> Setting.LEADER_PRIORITY.within(text, Quantities::integer))
                 .intValue();
+    }
+
+    /** Parses the value of {@code --zone}. Returns an empty string if there is none. */
+    public static String zone(SettingValues options) {
+        return options.has(Setting.ZONE) ? options.get(Setting.ZONE, DaemonConfig::zoneName) : "";
+    }
+
+    private static String zoneName(String text) {
+        if (!NodeId.isValid(text)) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not a valid zone",
+                    "use up to 63 of A-Z a-z 0-9 . _ - and start with a letter or digit");
+        }
+        return text;
     }
 
     private static Endpoint advertise(

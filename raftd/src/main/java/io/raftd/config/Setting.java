@@ -135,6 +135,12 @@ public enum Setting {
             "A leader hands over to a voter of higher priority that has kept up for ten seconds."
                     + " A node of priority 0 leads only if no other can. The node reloads this"
                     + " setting on SIGHUP."),
+    ZONE(
+            "NAME",
+            null,
+            "The rack, room or data centre with which this node can fail. raftctl then says"
+                    + " whether the cluster survives the loss of each zone. The node reloads this"
+                    + " setting on SIGHUP."),
     SLOW_WRITE(
             "DURATION",
             "100ms",
@@ -302,7 +308,7 @@ public enum Setting {
 
     /** Returns whether a running node takes over a new value on SIGHUP. */
     boolean reloads() {
-        return this == LOG_LEVEL || this == LEADER_PRIORITY;
+        return this == LOG_LEVEL || this == LEADER_PRIORITY || this == ZONE;
     }
 
     /** Returns the key in the configuration file. */

@@ -54,6 +54,15 @@ class DaemonConfigTest {
     }
 
     @Test
+    void zoneIsOptionalAndHasTheFormOfAnId() {
+        assertThat(config(BASE + " --join 127.0.0.1:7002").zone()).isEmpty();
+        assertThat(config(BASE + " --join 127.0.0.1:7002 --zone eu-west-1a").zone())
+                .isEqualTo("eu-west-1a");
+        assertThat(refusal(BASE + " --join 127.0.0.1:7002 --zone rack/1"))
+                .contains("'rack/1' is not a valid zone");
+    }
+
+    @Test
     void appliesDefaults() {
         DaemonConfig c = config(BASE + " --join 127.0.0.1:7002");
         assertThat(c.id()).isEqualTo("n1");

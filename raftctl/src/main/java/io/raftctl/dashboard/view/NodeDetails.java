@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.clients.NodeActivity;
+import io.raftctl.cluster.ZoneReport;
 import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.AlarmText;
@@ -53,6 +54,7 @@ final class NodeDetails {
         fields.put("State", state());
         putIfKnown(node.nodeState().isLive() ? "Hint" : "Cause", node.view().error());
         fields.put("Address", node.view().address()).put("Role", role());
+        putIfKnown("Zone", ZoneReport.zone(node.view()));
     }
 
     private String state() {

@@ -1,7 +1,9 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.cluster.LastBackup;
+import io.raftctl.cluster.ZoneReport;
 import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The table of nodes in the dashboard's Overview. Its columns do not move when a node fails. */
@@ -50,10 +53,21 @@ final class NodeTable {
                                 ? null
                                 : (Long) status.getSnapshotIndex())),
                 GridColumn.<NodeItem>left("VERSION", 8, node -> node.field(Status::getVersion))
-                        .atLeast(versionWidth(input))
+                        .atLeast(lastWidth(input, Status::getVersion))
                         .faint(),
                 GridColumn.<NodeItem>left("ADDRESS", 7, node -> node.view().address())
                         .faint());
+        int zoneWidth = lastWidth(input, Status::getZone);
+        if (zoneWidth > 0) {
+            columns = new ArrayList<>(columns);
+            columns.add(
+                    1,
+                    GridColumn.<NodeItem>left(
+                                    "ZONE",
+                                    2,
+                                    node -> ShortText.orNone(ZoneReport.zone(node.view())))
+                            .atLeast(Math.min(zoneWidth, Grid.maxWidth(canvas))));
+        }
         if (Split.of(Objects.requireNonNull(input.state().polled())) != null) {
             columns = new ArrayList<>(columns);
             columns.add(1, GridColumn.left("SIDE", 0, NodeItem::side).styled(NodeItem::stateStyle));
@@ -61,13 +75,13 @@ final class NodeTable {
         return input.table("Nodes", columns).noted(input.note(summary(canvas, input.state())));
     }
 
-    /** The width of the last known versions, so that the column stays if no node answers. */
-    private static int versionWidth(ViewInput<NodeItem> input) {
+    /** The width of the last known values, so that the column stays if no node answers. */
+    private static int lastWidth(ViewInput<NodeItem> input, Function<Status, String> field) {
         ClusterView known = input.state().answered();
         return known == null
                 ? 0
                 : statuses(known)
-                        .mapToInt(status -> status.getVersion().length())
+                        .mapToInt(status -> field.apply(status).length())
                         .max()
                         .orElse(0);
     }

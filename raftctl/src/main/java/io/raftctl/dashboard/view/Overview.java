@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.ZoneReport;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Layout;
@@ -80,6 +81,10 @@ final class Overview implements View<NodeItem> {
             news.wrap(inside, "", healed.get(healed.size() - 1).detail(), CellStyle.GOOD);
             layout.add(0, Panel.of("The split has healed", news::draw)).rows(news.rows());
         }
+        TextBlock zones = zones(inside, state);
+        if (zones.rows() > 0) {
+            layout.add(1, Panel.of("Zones", zones::draw)).rows(zones.rows());
+        }
         TextBlock work = inProgress(inside, state, input.options().mayChange());
         if (work.rows() > 0) {
             layout.add(1, Panel.of("In progress", work::draw)).rows(work.rows());
@@ -88,6 +93,23 @@ final class Overview implements View<NodeItem> {
         input.charts().add(layout, 3, List.of(Series.WRITES, Series.WRITE_LATENCY), LOW_CHART_ROWS);
         layout.add(4, Panel.of("Events", canvas -> RecentEvents.draw(canvas, state)))
                 .rows(2, EVENT_ROWS);
+    }
+
+    private static TextBlock zones(Canvas canvas, DashboardState state) {
+        TextBlock block = new TextBlock();
+        if (state.polled() == null) {
+            return block;
+        }
+        ZoneReport report = ZoneReport.of(state.polled());
+        String summary = report.summary();
+        if (summary != null) {
+            block.wrap(
+                    canvas,
+                    "",
+                    "The cluster " + summary,
+                    report.survivesAnyLoss() ? CellStyle.PLAIN : CellStyle.WARNING);
+        }
+        return block;
     }
 
     private static TextBlock inProgress(Canvas canvas, DashboardState state, boolean mayChange) {

@@ -37,6 +37,17 @@ class OverviewTest {
     }
 
     @Test
+    void zonesAppearOnceNodesReportThem() {
+        assertThat(screen.on(cluster.poll()).text()).doesNotContain("ZONE", "Zones");
+        cluster.change("n1", status -> status.setZone("east"))
+                .change("n2", status -> status.setZone("east"))
+                .change("n3", status -> status.setZone("west"));
+        assertThat(screen.on(cluster.poll()).text())
+                .containsPattern("n3 +west +follower")
+                .contains("The cluster cannot lose east; can lose west");
+    }
+
+    @Test
     void statusThatIsOverdueIsShownAsOld() {
         Poll poll =
                 cluster.pass(1000).poll().poll().with(Map.of(), Map.of("127.0.0.1:7001", 1500L));

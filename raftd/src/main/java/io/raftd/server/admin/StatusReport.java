@@ -48,6 +48,7 @@ public final class StatusReport {
     private final LongFunction<CoordinationStatus> store;
     private final Pools pools;
     private final List<Status.Warning> memoryWarnings;
+    private String zone = "";
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
     public StatusReport(
@@ -67,6 +68,10 @@ public final class StatusReport {
         this.housekeeping = housekeeping;
         this.faults = faults;
         this.version = version;
+    }
+
+    public void setZone(String next) {
+        zone = next;
     }
 
     public NodeStatus node() {
@@ -102,6 +107,7 @@ public final class StatusReport {
                 .setNode(now.self().node())
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
+                .setZone(zone)
                 .setState(now.state().word())
                 .setRole(role(now))
                 .setTerm(now.term())
