@@ -11,11 +11,13 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Response;
+import io.raftd.text.NameColumn;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** {@code raftctl member messages} prints what the nodes write to their own logs. */
 public final class MemberMessagesCommand extends Verb implements Callable<Integer> {
@@ -32,7 +34,7 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
     private MessageLevel level = MessageLevel.INFO;
     private int last = Integer.MAX_VALUE;
     private boolean follow;
-    private int nameWidth = 1;
+    private NameColumn names = new NameColumn(0);
 
     @Override
     public void describe(Syntax syntax) {
@@ -74,7 +76,9 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
         MessageCursors cursors = new MessageCursors(level);
         Listing<NodeMessage> listing = globals().output().listing(JSON);
         try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "messages")) {
-            print(cursors.take(nodes.first(cursors.request())), span, last, listing);
+            Map<String, Response> first = nodes.first(cursors.request());
+            names = NameColumn.of(Stream.concat(first.keySet().stream(), nodes.missing().stream()));
+            print(cursors.take(first), span, last, listing);
             while (follow) {
                 globals().pause(INTERVAL);
                 Map<String, Response> news =
@@ -121,13 +125,13 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
             listing.add(shown);
             return;
         }
-        shown.forEach(message -> nameWidth = Math.max(nameWidth, message.node().length()));
+
         for (NodeMessage message : shown) {
             String time = globals().format() == OutputFormat.WIDE
                     ? Text.time(message.timeMs())
                     : Text.clockWithMillis(message.timeMs(), nowMs);
-            String padding = " ".repeat(nameWidth - message.node().length());
-            globals().output().write(message.text(time + " " + message.node() + padding));
+
+            globals().output().write(message.text(time + " " + names.pad(message.node())));
         }
         globals().output().flush();
     }

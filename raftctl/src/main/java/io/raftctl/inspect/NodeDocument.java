@@ -12,6 +12,7 @@ import io.raftctl.status.StatusDocument;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.NameColumn;
 import io.raftd.text.Step;
 
 import java.util.List;
@@ -22,14 +23,11 @@ record NodeDocument(NodeItem item, SuggestedCommands commands) implements Docume
     @Override
     public void text(TextPage page) {
         Details details = item.details();
-        int width = details.fields().stream()
-                .mapToInt(field -> field.name().length())
-                .max()
-                .orElse(0);
+        NameColumn names = NameColumn.of(details.fields().stream().map(Details.Field::name));
         page.heading(details.title());
         for (Details.Field field : details.fields()) {
-            String padding = " ".repeat(width + 2 - field.name().length());
-            page.line(field.name().isEmpty() ? "" : field.name() + padding + field.value());
+
+            page.line(field.name().isEmpty() ? "" : names.pad(field.name()) + "  " + field.value());
         }
         List<String> problems = problems();
         if (!problems.isEmpty()) {
