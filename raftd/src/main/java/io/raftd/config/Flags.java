@@ -30,6 +30,21 @@ public final class Flags {
     private static final String TIMEOUT = "--timeout";
     private static final String FORCE = "--force";
     private static final String DEFAULT_TIMEOUT = "60s";
+    private static final String FIRST_START = """
+
+            A new node needs a name, an address, a data directory and the list of all
+            nodes. This starts a cluster of three on one machine:
+
+              nodes=n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003
+              for i in 1 2 3; do
+                raftd start --id n$i --listen 127.0.0.1:700$i --data n$i --bootstrap $nodes
+              done
+              raftctl wait healthy
+
+            To add a node later, use --join instead of --bootstrap. To listen for other
+            machines, add --tls or --insecure. Without a command, the node runs in the
+            foreground.
+            """;
     private static final String[] EXAMPLES = {
         "",
         "Examples:",
@@ -87,7 +102,9 @@ public final class Flags {
 
     public Flags(String version) {
         CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
-        raftd.usageMessage().customSynopsis("raftd [COMMAND] [OPTIONS]");
+        raftd.usageMessage()
+                .customSynopsis("raftd [COMMAND] [OPTIONS]")
+                .description(Verb.RUN.description, FIRST_START.stripTrailing());
         for (Verb verb : List.of(Verb.START, Verb.STOP, Verb.STATUS, Verb.RELOAD, Verb.CHECK)) {
             raftd.addSubcommand(verb.word(), spec(version, verb));
         }

@@ -25,23 +25,23 @@ public enum Setting {
             null,
             "The address that other nodes and clients use to reach this"
                     + " node. Set it if that address differs from the --listen address."),
-    DATA("DIR", null, "The data directory of this node. A start creates it."),
+    DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
     BOOTSTRAP(
             "ID=HOST:PORT,...",
             null,
-            "All nodes of a new cluster, which they found once all are up and empty. If one of"
-                    + " them is in a cluster, an empty node behaves as with --join, so this setting"
-                    + " may stay."),
+            "The nodes of a new cluster. Give all of them the same list. The cluster"
+                    + " forms once they are all up. You can keep this setting afterwards: if a"
+                    + " listed node is already in a cluster, an empty node waits to join it."),
     JOIN(
             "HOST:PORT,...",
             null,
-            "Nodes of an existing cluster. An empty node waits until you add it with `raftctl"
-                    + " member add`, or the autopilot does."),
+            "Join an existing cluster, which has nodes at these addresses. An empty"
+                    + " node waits until `raftctl member add` or the autopilot adds it."),
     AUTOPILOT(
             null,
             null,
-            "Let the cluster add this node, replace its lost disk, store its new address and"
-                    + " rebuild its damaged log by itself. The leader needs this setting too."
+            "Let the cluster add this node by itself, and repair it after a lost disk,"
+                    + " a damaged log or a change of address. The leader needs this setting too."
                     + " With it, --bootstrap need not list this node."),
     TLS(
             "DIR",
@@ -76,8 +76,8 @@ public enum Setting {
     LOCAL_TLS(
             "DIR",
             null,
-            "A client's ca.crt, tls.crt and tls.key, which raftctl on this machine uses instead"
-                    + " of the node's, as for backups and health checks. Set it if the node's"
+            "Make raftctl on this machine use the ca.crt, tls.crt and tls.key in DIR,"
+                    + " for example for backups and health checks. Set it if the node's own"
                     + " certificate is only for servers."),
     TLS_MIN_VERSION(
             "VERSION",
@@ -93,16 +93,17 @@ public enum Setting {
     CLIENT_CERTS(
             "MODE",
             "required",
-            "Whether clients need a certificate: required or optional. Those without one log in"
-                    + " with a password, and have full access until 'raftctl auth enable'."),
+            "Whether clients need a certificate: required or optional. A client without"
+                    + " one has full access until you run 'raftctl auth enable'. After that, it"
+                    + " needs a password."),
     TOKEN_TTL(
             "DURATION",
             "0",
             "0",
             "8760h",
-            "How long the token of an etcd client's login can start new calls. With 0, it lasts"
-                    + " until the password changes. Unlike in etcd, using a token does not renew"
-                    + " it, and several clients never log in again."),
+            "How long an etcd client can start new calls after its login. 0 means until"
+                    + " the password changes. Unlike in etcd, calls do not extend this time, so"
+                    + " set it only if all clients log in again by themselves."),
     ACCEPT_PLAIN(
             null,
             null,
@@ -171,28 +172,26 @@ public enum Setting {
             null,
             "1MiB",
             "1024GiB",
-            "The size limit of the files that --keep-log keeps. By default, it is four snapshots"
-                    + " plus 8GiB, at most a quarter of the disk space that they could have, and at"
-                    + " least 1GiB. When the disk runs short, these files are the first to go."),
+            "The size limit of the files that --keep-log keeps. The default is four"
+                    + " snapshots plus 8GiB, or less on a small disk. When the disk runs short,"
+                    + " the node deletes these files first."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_TXN_OPS(
             "COUNT",
             "128",
             "128",
             "4096",
-            "The most conditions in a transaction, and the most operations in each of its"
-                    + " branches. Give all nodes the same value."),
+            "How many conditions a transaction may have, and how many operations in"
+                    + " each branch. Give all nodes the same value."),
     MAX_STATE(
             "SIZE",
             null,
             "1MiB",
             "1024GiB",
-            "The memory limit for keys, values and sessions. A session is the cluster's"
-                    + " record of one client's writes. If the members have different"
-                    + " limits, the smallest applies. By default, the limit is (Java heap -"
-                    + " 24MiB) * 3/8. The default leaves space in the heap for a second copy"
-                    + " of the data, which a node may need while it takes or restores a"
-                    + " snapshot. A higher limit is lowered to that."),
+            "The memory limit for keys, values and client sessions. The smallest limit"
+                    + " of any member applies to the whole cluster. The default is also the"
+                    + " maximum: (Java heap - 24MiB) * 3/8. That leaves space for a second copy of"
+                    + " the data during a snapshot or a restore."),
     HISTORY(
             "DURATION",
             "10m",
@@ -217,9 +216,9 @@ public enum Setting {
     LOG_FILE(
             "FILE",
             null,
-            "Append the messages to this file instead of stderr. At 8MiB it replaces FILE.old,"
-                    + " and a new file begins. In the background, the default is raftd.log in the"
-                    + " data directory."),
+            "Append the messages to this file instead of stderr. At 8MiB, the node"
+                    + " renames it to FILE.old and starts a new one. In the background, the"
+                    + " default is raftd.log in the data directory."),
     ENDPOINTS_FILE(
             "FILE",
             null,

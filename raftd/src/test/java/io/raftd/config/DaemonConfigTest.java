@@ -293,6 +293,15 @@ class DaemonConfigTest {
     }
 
     @Test
+    void helpHasAFirstStartOnItsFirstScreen() {
+        String help =
+                String.valueOf(new Flags("1.2").parse(new String[] {"--help"}).text());
+        assertThat(help.lines().limit(24))
+                .contains("    raftd start --id n$i --listen 127.0.0.1:700$i --data n$i"
+                        + " --bootstrap $nodes");
+    }
+
+    @Test
     void durationsAndSizes() {
         List<Duration> durations = new ArrayList<>();
         for (String text : List.of("5ms", "2s", "3m", "1h", "0s")) {
