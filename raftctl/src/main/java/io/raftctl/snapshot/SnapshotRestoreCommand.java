@@ -26,6 +26,12 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
      */
     private static final long MAX_BUMP = 1_000_000_000_000_000L;
 
+    /**
+     * The {@code --bump-revision} to advise. It exceeds the default jumps of 999 restores and
+     * recoveries, or a year of 30,000 writes a second.
+     */
+    private static final String LARGE_BUMP = "1_000_000_000_000";
+
     private final SnapshotArgument file = new SnapshotArgument();
 
     private @Nullable Path directory;
@@ -67,9 +73,11 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                         + " time to live. Its revision is the file's revision plus"
                         + " 1,000,000,000. Lock tokens (RAFTCTL_LOCK_TOKEN) are revisions, so"
                         + " this jump keeps new tokens above the old cluster's tokens.",
-                "If you have already recreated the cluster since this backup was made,"
-                        + " lock tokens may repeat. To prevent that, give --bump-revision"
-                        + " 2000000000 the second time, 3000000000 the third time, and so on.",
+                "If you have restored or recovered since this backup was saved, or there may have"
+                        + " been a billion writes since then, lock tokens can repeat. To prevent"
+                        + " that, add --bump-revision " + LARGE_BUMP + ". If you have already"
+                        + " used that number since the backup, make its first digit 2, the next"
+                        + " time 3, and so on.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",
@@ -124,8 +132,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
         if (bump != null && (bump < NewCluster.DEFAULT_BUMP || bump > MAX_BUMP)) {
             throw Failure.usage("--bump-revision " + bump + " is not between "
                             + NewCluster.DEFAULT_BUMP + " and " + MAX_BUMP)
-                    .withNext(
-                            "for a second restore: --bump-revision " + 2 * NewCluster.DEFAULT_BUMP);
+                    .withNext("for a second restore: --bump-revision " + LARGE_BUMP);
         }
         if (config != null) {
             applyConfig(config);

@@ -146,6 +146,15 @@ class OfflineRestoreTest {
     }
 
     @Test
+    void acceptsTheBumpThatItAdvises() {
+        String advised = "1_000_000_000_000";
+        assertThat(restore("--yes", "--bump-revision=1").err())
+                .contains("--bump-revision " + advised);
+        assertThat(restore("--dry-run", "--bump-revision", advised).out())
+                .contains("Revisions jump by 1000000000000;");
+    }
+
+    @Test
     void bumpMustBeInRangeAndNeedsADirectory() {
         for (String bump : List.of("-1", "999999999", "1000000000000001")) {
             Result refused = restore("--yes", "--bump-revision=" + bump);
