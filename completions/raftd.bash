@@ -21,6 +21,7 @@ _raftd_words() {
 _raftd_takes() {
     case $1:$2 in
     'stop:--timeout') values='' ;;
+    'reload:--pid') values='' ;;
     'reload:--timeout') values='' ;;
     *:--config) values='@files' ;;
     *:--id) values='' ;;
@@ -77,7 +78,7 @@ _raftd_place() {
         options='-h --help -V --version --config --data --force --timeout'
         ;;
     'reload')
-        options='-h --help -V --version --config --data --timeout'
+        options='-h --help -V --version --config --data --pid --timeout'
         ;;
     esac
 }

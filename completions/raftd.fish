@@ -5,6 +5,8 @@ function __raftd_takes
     switch "$argv[1]:$argv[2]"
         case 'stop:--timeout'
             echo ''
+        case 'reload:--pid'
+            echo ''
         case 'reload:--timeout'
             echo ''
         case '*:--config'
@@ -124,6 +126,7 @@ function __raftd_options
             printf '%s\t%s\n' --version 'Print the version'
             printf '%s\t%s\n' --config 'Read settings from a TOML file'
             printf '%s\t%s\n' --data 'The data directory of this node'
+            printf '%s\t%s\n' --pid 'Reload the node that runs as this process, such as systemd\'s $MAINPID'
             printf '%s\t%s\n' --timeout 'Fail if the node has not reloaded by then'
             return
     end

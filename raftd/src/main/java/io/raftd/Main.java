@@ -12,6 +12,7 @@ import io.raftd.files.ProgramFiles;
 import io.raftd.host.Detachment;
 import io.raftd.host.FormerOptions;
 import io.raftd.host.InitCommands;
+import io.raftd.host.NodeLookup;
 import io.raftd.host.OutputPaths;
 import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -94,8 +96,9 @@ public final class Main {
         }
         Diagnostics diagnostics = new Diagnostics(config, logFile, invocation.detach());
         warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
-        Supplier<SettingValues> reread =
-                () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
+        Supplier<SettingValues> reread = ConfigFile.isReadOnce(invocation.config())
+                ? () -> options
+                : () -> options(invocation);
         Service service = new Service(config, version, options, reread, diagnostics);
         ExitCode code = serve(config, service, invocation.verb());
         diagnostics.flush();
@@ -104,29 +107,23 @@ public final class Main {
 
     private static int control(Flags.Invocation invocation) throws InterruptedException {
         if (invocation.verb() == Verb.STOP) {
-            Path data = DaemonConfig.data(options(invocation));
-            StopCommand stop = new StopCommand(data, invocation.timeout(), invocation.force());
+            StopCommand stop = new StopCommand(
+                    new NodeLookup(invocation), invocation.timeout(), invocation.force());
             System.out.println(TerminalText.escape(stop.run()));
             return 0;
         }
         boolean asks = invocation.verb() == Verb.STATUS;
-        InitCommands.Outcome outcome;
-        try {
-            SettingValues options = options(invocation);
-            InitCommands node = new InitCommands(DaemonConfig.data(options));
-            outcome = asks
-                    ? node.status(DaemonConfig.pidFile(options))
-                    : node.reload(invocation.timeout());
-        } catch (ExitException e) {
-            outcome = new InitCommands.Outcome(
-                    asks ? InitCommands.UNKNOWN : InitCommands.NOT_CONFIGURED,
-                    e.advice().text());
-        }
-        boolean fails = !asks && outcome.exit() != 0;
-        (fails ? "raftd: " + outcome.text() : outcome.text())
+        InitCommands node = new InitCommands(invocation);
+        InitCommands.Outcome outcome = asks ? node.status() : node.reload();
+        String lines = outcome.text()
                 .lines()
-                .map(TerminalText::escape)
-                .forEach((fails ? System.err : System.out)::println);
+                .map(line -> TerminalText.escape(line) + "\n")
+                .collect(Collectors.joining());
+        if (asks || outcome.exit() == 0) {
+            System.out.print(SystemdJournal.STDOUT.mark(Level.INFO, lines));
+        } else {
+            System.err.print(SystemdJournal.STDERR.mark(Level.ERROR, "raftd: " + lines));
+        }
         return outcome.exit();
     }
 

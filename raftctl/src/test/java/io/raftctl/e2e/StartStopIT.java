@@ -67,7 +67,7 @@ class StartStopIT extends ScriptedNode {
         assertFails("echo 'leader-priority = 500' >a.toml; " + reload, 6, "leader-priority");
         assertFails("echo 'colour = 1' >a.toml; " + reload, 6, "no setting 'colour'");
         assertFails("raftd reload --config a.toml", 6, "no setting 'colour'");
-        assertThat(succeed("raftd status --config a.toml || echo $?").out()).endsWith("\n4\n");
+        assertThat(succeed("raftd status --config absent || echo $?").out()).endsWith("\n4\n");
         assertThat(succeed(": >a.toml; " + reload).out()).isEqualTo("n1 has reloaded\n");
 
         String killed = "kill -KILL $(cat pid); while " + status + " >out; do :; done; ";

@@ -31,6 +31,7 @@ final class Programs {
             "ID=ADDR,...",
             "ID=HOST:PORT",
             "INDEX",
+            "PID",
             "KEY",
             "LOCK",
             "KEY VALUE",

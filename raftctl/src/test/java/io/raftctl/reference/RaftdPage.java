@@ -67,6 +67,11 @@ final class RaftdPage {
                                 + " directory, and waits for its end, by default for 60 seconds. It"
                                 + " succeeds if no node runs, and exits with"
                                 + " status 64 if the node stays.")
+                .paragraph("Without `--data`, the `--config` of `stop`, `status` and `reload` means"
+                        + " the node that was started with that file and without `--data`, even if"
+                        + " the file has since been edited or deleted. If there is no such node,"
+                        + " it means the directory that the file names. A supervisor can name the"
+                        + " node with `raftd reload --pid PID`.")
                 .paragraph("`raftd check` tests whether a node could start with the given "
                         + "options. It checks the configuration, the directory, the port, the"
                         + " clock and the disk. If it finds a problem, it exits with the same"
@@ -101,7 +106,8 @@ final class RaftdPage {
                         + " does not, 1 if it has also left its `--pid-file`, and 4 if"
                         + " that is unknown. `reload` exits with 0 on success, 6 if the"
                         + " configuration or the TLS files are invalid, 7 if no node runs,"
-                        + " 4 if it lacks the permission, and 1 otherwise.")
+                        + " 4 if it lacks the permission, 2 if its `--leader-priority`,"
+                        + " `--log-level` or `--config` would have no effect, and 1 otherwise.")
                 .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
                         + " has locked the data directory. You can therefore stop a node that"
                         + " is still starting. It refuses the file of another"

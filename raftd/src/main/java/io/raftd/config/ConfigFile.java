@@ -1,6 +1,7 @@
 package io.raftd.config;
 
 import io.raftd.config.SettingValues.Given;
+import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.wire.SettingInfo.Source;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.tomlj.TomlArray;
 import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
@@ -53,6 +55,17 @@ public final class ConfigFile {
         this.name = name;
         this.source = new TomlText(name, text);
         this.toml = source.parse();
+    }
+
+    /** Returns whether this is stdin or a pipe's descriptor, which a second read finds empty. */
+    public static boolean isReadOnce(@Nullable Path file) {
+        try {
+            return file != null
+                    && (file.equals(STDIN)
+                            || FileKind.of(file) == FileKind.CLOSED && !Files.isRegularFile(file));
+        } catch (IOException reportedByTheNextRead) {
+            return false;
+        }
     }
 
     /** Returns the settings in a file. Throws ExitException for the first error. */

@@ -129,7 +129,7 @@ public record DaemonConfig(
 
     /** Parses and validates the settings. Throws ExitException for the first invalid setting. */
     public static DaemonConfig of(SettingValues options) {
-        String id = options.get(Setting.ID, text -> NodeId.parse(TypedText.strip(text)));
+        String id = id(options);
         Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
         List<Listed> bootstrap = orEmpty(options.find(Setting.BOOTSTRAP, DaemonConfig::members));
         List<Endpoint> join = orEmpty(options.find(Setting.JOIN, Endpoint::parseList));
@@ -262,6 +262,11 @@ public record DaemonConfig(
                         data + " is empty",
                         "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
                 : null;
+    }
+
+    /** Parses the value of {@code --id}. */
+    public static String id(SettingValues options) {
+        return options.get(Setting.ID, text -> NodeId.parse(TypedText.strip(text)));
     }
 
     /** Parses the value of {@code --data}. */

@@ -29,6 +29,7 @@ public final class Flags {
     static final String DETACH = "--detach";
     private static final String TIMEOUT = "--timeout";
     private static final String FORCE = "--force";
+    private static final String PID = "--pid";
     private static final String DEFAULT_TIMEOUT = "60s";
     private static final String FIRST_START = """
 
@@ -90,6 +91,7 @@ public final class Flags {
      *
      * @param text the help or version text to print instead of running the node, or null
      * @param timeout how long {@code stop} or {@code reload} waits
+     * @param pid the process that {@code reload} is for, or null
      */
     public record Invocation(
             @Nullable String text,
@@ -98,7 +100,8 @@ public final class Flags {
             Map<Setting, String> flags,
             @Nullable Path config,
             Duration timeout,
-            boolean force) {}
+            boolean force,
+            @Nullable Long pid) {}
 
     public Flags(String version) {
         CommandSpec raftd = spec(version, Verb.RUN).name("raftd");
@@ -152,6 +155,14 @@ public final class Flags {
                     .arity("0")
                     .type(boolean.class)
                     .description("Stop even a node that has its data only in memory.")
+                    .build());
+        }
+        if (verb == Verb.RELOAD) {
+            spec.addOption(OptionSpec.builder(PID)
+                    .paramLabel("PID")
+                    .type(String.class)
+                    .description("Reload the node that runs as this process, such as systemd's"
+                            + " $MAINPID.")
                     .build());
         }
         if (verb == Verb.STOP || verb == Verb.RELOAD) {
@@ -238,7 +249,8 @@ public final class Flags {
                 flags,
                 config == null ? null : file(config),
                 timeout(Objects.requireNonNullElse(value(parsed, TIMEOUT), DEFAULT_TIMEOUT)),
-                value(parsed, FORCE) != null);
+                value(parsed, FORCE) != null,
+                pid(value(parsed, PID)));
     }
 
     /** Returns the value of a flag. The flag may come before or after the verb. */
@@ -278,6 +290,14 @@ public final class Flags {
         } catch (InvalidInputException e) {
             throw ExitException.usage(e.at(TIMEOUT));
         }
+    }
+
+    private static @Nullable Long pid(@Nullable String text) {
+        if (text != null && !text.matches("[1-9]\\d{0,8}")) {
+            throw ExitException.usage(
+                    PID + ": '" + text + "' is not a process id", "give a number, or --data DIR");
+        }
+        return text == null ? null : Long.valueOf(text);
     }
 
     private static Path file(String name) {

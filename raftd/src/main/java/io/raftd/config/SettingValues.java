@@ -98,6 +98,14 @@ public final class SettingValues {
                 .toList();
     }
 
+    /** Returns whether these set something that a reload applies, and to another value. */
+    public boolean setsReloadableOtherThan(SettingValues running) {
+        return !policy.isEmpty() && !policy.equals(running.policy)
+                || Arrays.stream(Setting.values())
+                        .filter(setting -> setting.reloads() && has(setting))
+                        .anyMatch(setting -> !Objects.equals(text(setting), running.text(setting)));
+    }
+
     /** Returns the settings that are in force once a node with these has reloaded {@code newer}. */
     public SettingValues reloadedFrom(SettingValues newer) {
         SettingValues merged = new SettingValues();

@@ -4,8 +4,10 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.storage.file.DirectoryLock;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +15,16 @@ import org.jspecify.annotations.Nullable;
  * The other process that has locked a data directory. The kernel names it, because a stored process
  * id may be stale, or be one of a container.
  *
+ * @param displaced whether the lock is no longer in the directory, which was deleted or moved
  * @param process null if it is hidden from this process
  * @param state null if it has noted none
  */
 record DirectoryHolder(
-        Path lock, @Nullable LocalProcess process, @Nullable RunState state) {
+        Path data,
+        Path lock,
+        boolean displaced,
+        @Nullable LocalProcess process,
+        @Nullable RunState state) {
     /** Returns the holder, or null if the directory is free or absent. */
     static @Nullable DirectoryHolder of(Path data) throws IOException {
         for (Path file : DirectoryLock.files(data)) {
@@ -38,11 +45,37 @@ record DirectoryHolder(
                         data + " has hard links to the directory of " + owner.get(),
                         "give --data that directory, or a copy without hard links");
             }
-            boolean isOwnNote = owner.isPresent() && owner.get().ownPid() == content.pid();
-            return new DirectoryHolder(
-                    file, owner.orElse(null), isOwnNote ? RunState.parse(content.note()) : null);
+            RunState state = owner.isEmpty() ? null : stateOf(owner.get(), content);
+            return new DirectoryHolder(data, file, false, owner.orElse(null), state);
         }
         return null;
+    }
+
+    /** Returns a node with the directory that it has locked, or null if it has none. */
+    static @Nullable DirectoryHolder of(LocalProcess node) throws IOException {
+        Optional<Path> descriptor = node.descriptor(open -> isLock(LocalProcess.target(open)));
+        if (descriptor.isEmpty()) {
+            if (!node.isInspectable() && node.isNode()) {
+                throw new AccessDeniedException(node.toString());
+            }
+            return null;
+        }
+        Path file = LocalProcess.target(descriptor.get());
+        boolean displaced = !Files.exists(file) || !Files.isSameFile(file, descriptor.get());
+        Path lock = displaced ? descriptor.get() : file;
+        RunState state = stateOf(node, DirectoryLock.read(lock));
+        return new DirectoryHolder(
+                Objects.requireNonNull(file.getParent()), lock, displaced, node, state);
+    }
+
+    /** Returns null if the note is not the owner's, but was left by an earlier process. */
+    private static @Nullable RunState stateOf(LocalProcess owner, DirectoryLock.Content content) {
+        return owner.ownPid() == content.pid() ? RunState.parse(content.note()) : null;
+    }
+
+    private static boolean isLock(Path file) {
+        return file.getParent() != null
+                && DirectoryLock.files(file.getParent()).get(0).equals(file);
     }
 
     /** Returns the node that ran on a directory before that was moved or deleted, or null. */
@@ -53,7 +86,7 @@ record DirectoryHolder(
                     ? owner.descriptor(open -> wasLockOf(real, open) && owner.hasOurRoot())
                     : Optional.empty();
             if (lock.isPresent()) {
-                return new DirectoryHolder(lock.get(), owner, noteOf(lock.get()));
+                return new DirectoryHolder(data, lock.get(), true, owner, noteOf(lock.get()));
             }
         }
         return null;
@@ -61,8 +94,7 @@ record DirectoryHolder(
 
     private static boolean wasLockOf(Path directory, Path descriptor) throws IOException {
         Path lock = DirectoryLock.files(directory).get(0);
-        Path target = Path.of(
-                Files.readSymbolicLink(descriptor).toString().replaceFirst(" \\(deleted\\)$", ""));
+        Path target = LocalProcess.target(descriptor);
         RunState state = target.endsWith(directory.relativize(lock)) ? noteOf(descriptor) : null;
         return target.equals(lock)
                 || state != null && state.directory().equals(RunState.nameOf(directory));
@@ -84,12 +116,21 @@ record DirectoryHolder(
         return state != null && !state.directory().isEmpty();
     }
 
+    boolean isSameProcess(DirectoryHolder other) {
+        return process != null && process.equals(other.process);
+    }
+
+    @Nullable
+    NodeCommandLine commandLine() {
+        return process == null ? null : NodeCommandLine.of(process);
+    }
+
     boolean is(RunState.Phase phase) {
         return state != null && state.phase() == phase;
     }
 
     /** Throws ExitException if the holder is frozen, because waiting for it would never end. */
-    void requireAwake(Path data) {
+    void requireAwake() {
         if (process != null && process.isFrozen()) {
             throw new ExitException(
                     ExitCode.IN_USE,

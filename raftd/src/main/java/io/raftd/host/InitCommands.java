@@ -1,11 +1,13 @@
 package io.raftd.host;
 
-import io.raftd.files.FileProblem;
-import io.raftd.text.ShellWord;
+import io.raftd.config.ExitException;
+import io.raftd.config.Flags;
+import io.raftd.storage.file.DirectoryLock;
+import io.raftd.text.Advice;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,37 +17,44 @@ import org.jspecify.annotations.Nullable;
 public final class InitCommands {
     private static final int DEAD_WITH_PID_FILE = 1;
     private static final int NOT_RUNNING = 3;
-    public static final int UNKNOWN = 4;
+    private static final int UNKNOWN = 4;
 
     private static final int RELOAD_FAILED = 1;
+    private static final int INVALID_ARGUMENT = 2;
     private static final int NO_PERMISSION = 4;
-    public static final int NOT_CONFIGURED = 6;
+    private static final int NOT_CONFIGURED = 6;
     private static final int NOTHING_TO_RELOAD = 7;
 
-    private final Path data;
+    private final Flags.Invocation invocation;
+    private final NodeLookup lookup;
 
     /** An exit code, and the text that explains it. */
     public record Outcome(int exit, String text) {}
 
-    public InitCommands(Path data) {
-        this.data = data;
+    public InitCommands(Flags.Invocation invocation) {
+        this.invocation = invocation;
+        this.lookup = new NodeLookup(invocation);
     }
 
-    /** Says whether a node runs on the directory. That is no word on its cluster. */
-    public Outcome status(@Nullable Path pidFile) {
+    /** Says whether the node runs. That is no word on its cluster. */
+    public Outcome status() {
         try {
-            DirectoryHolder holder = holder();
+            DirectoryHolder holder = lookup.find();
             if (holder == null) {
+                Path pidFile = lookup.pidFile();
                 return pidFile != null && Files.exists(pidFile)
-                        ? new Outcome(DEAD_WITH_PID_FILE, nobody() + ", but " + pidFile + " exists")
-                        : new Outcome(NOT_RUNNING, nobody());
+                        ? new Outcome(
+                                DEAD_WITH_PID_FILE,
+                                lookup.nobody() + ", but " + pidFile + " exists")
+                        : new Outcome(NOT_RUNNING, lookup.nobody());
             }
             String doubt = doubt(holder);
             RunState state = holder.state();
             if (doubt != null || state == null) {
                 return doubt != null
                         ? new Outcome(UNKNOWN, doubt)
-                        : new Outcome(0, "a node runs on " + data + " as " + holder.process());
+                        : new Outcome(
+                                0, "a node runs on " + holder.data() + " as " + holder.process());
             }
             String activity = switch (state.phase()) {
                 case STARTING -> " is starting as ";
@@ -54,62 +63,76 @@ public final class InitCommands {
             };
             return new Outcome(0, state.node() + activity + holder.process());
         } catch (IOException e) {
-            return new Outcome(UNKNOWN, unreadable(e));
+            return new Outcome(UNKNOWN, lookup.unreadable(e).text());
+        } catch (ExitException e) {
+            return new Outcome(UNKNOWN, e.advice().text());
         }
     }
 
     /** Sends the node SIGHUP, and waits until it has noted the result in its lock. */
-    public Outcome reload(Duration timeout) throws InterruptedException {
+    public Outcome reload() throws InterruptedException {
         try {
-            DirectoryHolder holder = holder();
+            DirectoryHolder holder = lookup.find();
             if (holder == null) {
-                return new Outcome(NOTHING_TO_RELOAD, nobody());
+                return new Outcome(NOTHING_TO_RELOAD, lookup.nobody());
             }
             String doubt = doubt(holder);
             LocalProcess process = holder.process();
             if (doubt != null || process == null) {
                 return new Outcome(RELOAD_FAILED, String.valueOf(doubt));
             }
-            if (!process.hangUp()) {
-                return new Outcome(
-                        NO_PERMISSION,
-                        "cannot signal " + process
-                                + "\n  next: run this command as the node's user, or as root");
+            NodeCommandLine node = holder.commandLine();
+            ReloadOptions options = node == null ? null : new ReloadOptions(invocation, node);
+            Advice refusal = options == null ? null : options.refusal();
+            if (refusal != null) {
+                return new Outcome(INVALID_ARGUMENT, refusal.text());
             }
-            RunState before = holder.state();
-            return before == null || before.reload() == null
-                    ? new Outcome(0, "sent SIGHUP to " + process + "; its messages show the result")
-                    : await(holder, before.reload(), new Polling(timeout));
+            return hangUp(holder, process, options == null ? "" : options.remark());
         } catch (IOException e) {
-            return new Outcome(NO_PERMISSION, unreadable(e));
+            return new Outcome(NO_PERMISSION, lookup.unreadable(e).text());
+        } catch (ExitException e) {
+            return new Outcome(NOT_CONFIGURED, e.advice().text());
         }
     }
 
-    private static Outcome await(DirectoryHolder holder, RunState.Reload before, Polling polling)
-            throws IOException {
-        do {
-            RunState now = DirectoryHolder.noteOf(holder.lock());
-            RunState.Reload reload = now == null ? null : now.reload();
-            if (reload != null && reload.count() > before.count()) {
-                return reload.failed()
-                        ? new Outcome(
-                                NOT_CONFIGURED, reload.text() + "\n  The node goes on running.")
-                        : new Outcome(0, reload.text());
+    private Outcome hangUp(DirectoryHolder holder, LocalProcess process, String remark)
+            throws IOException, InterruptedException {
+        try (FileChannel lock = FileChannel.open(holder.lock())) {
+            RunState.Reload before = holder.state() == null ? null : lastReload(lock);
+            if (!process.hangUp()) {
+                return new Outcome(
+                        NO_PERMISSION,
+                        Advice.of("cannot signal " + process, NodeLookup.AS_OWNER)
+                                .text());
             }
-        } while (polling.pause());
+            if (before == null) {
+                return new Outcome(
+                        0, "sent SIGHUP to " + process + "; its messages show the result" + remark);
+            }
+            Polling polling = new Polling(invocation.timeout());
+            do {
+                RunState.Reload reload = lastReload(lock);
+                if (reload != null && reload.count() > before.count()) {
+                    return reload.failed()
+                            ? new Outcome(
+                                    NOT_CONFIGURED, reload.text() + "\n  The node goes on running.")
+                            : new Outcome(0, reload.text() + remark);
+                }
+            } while (!process.isGone() && polling.pause());
+        }
+        String problem = process.isGone() ? " has ended" : " has not reloaded in time";
         return new Outcome(
-                RELOAD_FAILED,
-                holder.process() + " has not reloaded in time\n  next: read its messages");
+                RELOAD_FAILED, Advice.of(process + problem, "read its messages").text());
     }
 
-    /** A node goes on after its directory was deleted or moved. */
-    private @Nullable DirectoryHolder holder() throws IOException {
-        DirectoryHolder holder = DirectoryHolder.of(data);
-        return holder == null ? DirectoryHolder.formerOf(data) : holder;
+    private static RunState.@Nullable Reload lastReload(FileChannel lock) throws IOException {
+        RunState state = RunState.parse(DirectoryLock.read(lock).note());
+        return state == null ? null : state.reload();
     }
 
     /** Returns why the holder is not known to be a working node, or null. */
-    private @Nullable String doubt(DirectoryHolder holder) {
+    private static @Nullable String doubt(DirectoryHolder holder) {
+        Path data = holder.data();
         LocalProcess process = holder.process();
         if (process == null) {
             return data + " is held by a process that cannot be seen from here"
@@ -120,14 +143,5 @@ public final class InitCommands {
                     + "\n  next: kill -CONT " + process.pid();
         }
         return process.isNode() ? null : process + " holds " + data + ", and is not raftd";
-    }
-
-    private String nobody() {
-        return "no node runs on " + data + (Files.exists(data) ? "" : ", which does not exist");
-    }
-
-    private String unreadable(IOException cause) {
-        return "cannot look for a node in " + ShellWord.of(data) + ": " + FileProblem.reason(cause)
-                + "\n  next: run this command as the node's user, or as root";
     }
 }

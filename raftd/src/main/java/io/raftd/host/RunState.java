@@ -103,6 +103,10 @@ public record RunState(
         return new RunState(phase, node, directory, objections, loss, next);
     }
 
+    String id() {
+        return node.split(" ", 2)[0];
+    }
+
     /** Returns the options that give the node's id and addresses. */
     String options() {
         return "--id "

@@ -90,7 +90,7 @@ public final class StartCommand {
     }
 
     private boolean isThisNodeAndReady(DirectoryHolder holder) throws IOException {
-        holder.requireAwake(config.data());
+        holder.requireAwake();
         LocalProcess process = holder.process();
         RunState state = holder.state();
         if (holder.is(Phase.STOPPING) || process != null && !process.isNode()) {

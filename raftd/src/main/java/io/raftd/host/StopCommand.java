@@ -5,12 +5,10 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
-import io.raftd.files.FileProblem;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,42 +23,41 @@ import org.jspecify.annotations.Nullable;
  * on running, and notes an objection in its {@link RunState}.
  */
 public final class StopCommand {
-    private static final String AS_OWNER = "run this command as the node's user, or as root";
-
-    private final Path data;
+    private final NodeLookup lookup;
     private final Duration timeout;
     private final boolean force;
 
-    public StopCommand(Path data, Duration timeout, boolean force) {
-        this.data = data;
+    public StopCommand(NodeLookup lookup, Duration timeout, boolean force) {
+        this.lookup = lookup;
         this.timeout = timeout;
         this.force = force;
     }
 
-    /**
-     * Returns what was done, once no node runs on the directory. Otherwise throws ExitException.
-     */
+    /** Returns what was done, once the node no longer runs. Otherwise throws ExitException. */
     public String run() {
         try {
-            DirectoryHolder holder = DirectoryHolder.of(data);
-            return holder == null ? withoutHolder() : stop(holder);
+            DirectoryHolder holder = lookup.find();
+            return holder == null ? lookup.nobody() : stop(holder);
         } catch (IOException e) {
-            throw ExitException.usage(
-                    "cannot look for a node in " + data + ": " + FileProblem.reason(e),
-                    e instanceof AccessDeniedException
-                            ? AS_OWNER
-                            : "give --data the node's directory");
+            throw ExitException.usage(lookup.unreadable(e));
         }
     }
 
     private String stop(DirectoryHolder holder) throws IOException {
+        Path data = holder.data();
+        if (holder.displaced() && !force && !holder.canObject()) {
+            throw refusal(
+                    String.valueOf(holder.process()),
+                    holder.state(),
+                    "its files in " + data + " were deleted or moved");
+        }
         LocalProcess process = holder.process();
         if (process == null) {
             throw failure(
                     data + " is held by a process that cannot be seen from here",
                     "run this command in the node's container, and as its user");
         }
-        holder.requireAwake(data);
+        holder.requireAwake();
         boolean isNode = process.isNode();
         boolean takesTurns = holder.state() != null && Files.isWritable(holder.lock());
         try (FileChannel lock =
@@ -76,10 +73,10 @@ public final class StopCommand {
             }
             Polling polling = new Polling(timeout);
             while (!process.isGone()) {
-                holder.requireAwake(data);
+                holder.requireAwake();
                 requireNoObjection(holder.state(), lock);
                 if (!polling.pause()) {
-                    throw late(process, isNode);
+                    throw late(process, data, isNode);
                 }
             }
             requireNoObjection(holder.state(), lock);
@@ -91,7 +88,8 @@ public final class StopCommand {
         if (!process.handle().destroy() && !process.isGone()) {
             String user = process.handle().info().user().orElse("another user");
             throw failure(
-                    "no permission to signal " + process + ", which runs as " + user, AS_OWNER);
+                    "no permission to signal " + process + ", which runs as " + user,
+                    NodeLookup.AS_OWNER);
         }
     }
 
@@ -116,7 +114,7 @@ public final class StopCommand {
                 "to stop the node anyway, add --force");
     }
 
-    private ExitException late(LocalProcess process, boolean isNode) {
+    private ExitException late(LocalProcess process, Path data, boolean isNode) {
         String problem =
                 process + " still holds " + data + " after " + Phrases.duration(timeout.toMillis());
         return isNode
@@ -128,20 +126,6 @@ public final class StopCommand {
                 : failure(
                         problem + ", and is not raftd",
                         "to see what it is: ps -f -p " + process.pid());
-    }
-
-    private String withoutHolder() throws IOException {
-        DirectoryHolder former = DirectoryHolder.formerOf(data);
-        if (former != null && (force || former.canObject())) {
-            return stop(former);
-        }
-        if (former != null) {
-            throw refusal(
-                    String.valueOf(former.process()),
-                    former.state(),
-                    "its files in " + data + " were deleted or moved");
-        }
-        return "no node runs on " + data + (Files.exists(data) ? "" : ", which does not exist");
     }
 
     private static ExitException failure(String problem, String... next) {

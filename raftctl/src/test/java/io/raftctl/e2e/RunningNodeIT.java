@@ -1,0 +1,176 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.cluster.TestHost;
+import io.raftd.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests that {@code raftd status}, {@code stop} and {@code reload} reach the node that is meant and
+ * no other, whatever has happened to its configuration file, and that their answers are true.
+ */
+class RunningNodeIT extends ScriptedNode {
+    private static final String STATUS = "raftd status --config a.toml";
+    private static final String RELOAD = "raftd reload --config a.toml";
+    private static final String STOP = "raftd stop --config a.toml";
+
+    /** Starts a node. The option lets {@link #nodes} find it. */
+    private String start;
+
+    @BeforeEach
+    void writeTheFile() throws IOException {
+        start = "raftd start --pid-file " + dir + "/pid";
+        Files.writeString(dir.resolve("a.toml"), """
+            id = "n1"
+            listen = "%1$s"
+            bootstrap = ["n1=%1$s"]
+            data = "n1"
+            """.formatted(address));
+    }
+
+    /** Starts the node n2, which takes over the pid file, and returns its process id. */
+    private long startAnother(String options) {
+        String own = "--id n2 --listen %1$s --bootstrap n2=%1$s "
+                .formatted("127.0.0.1:" + FreePorts.one());
+        return Long.parseLong(succeed("rm -f pid; mkdir -p other; cd other; " + start + " " + own
+                        + options + " >&2 && cat ../pid")
+                .out()
+                .strip());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo 'leader-priorty = 10' >>a.toml",
+                "echo 'keep-log = 2d' >>a.toml",
+                "sed -i /^data/d a.toml",
+                "rm a.toml"
+            })
+    void nodeIsFoundInSpiteOfAnUnusableFile(String accident) {
+        succeed(start + " --config a.toml; " + accident);
+
+        assertThat(succeed(STATUS).out()).startsWith("n1 at " + address + " runs as process");
+        assertFails(RELOAD, 6, "The node goes on running");
+        assertThat(succeed(STOP).out()).startsWith("stopped process");
+
+        assertThat(nodes()).isEmpty();
+        assertFails(STOP, 2, "--data DIR");
+    }
+
+    @Test
+    void nodeIsFoundAfterItsPathsWereEditedAndFromAnyDirectory() {
+        succeed(start + " --config=a.toml; ln -s a.toml link");
+        succeed("sed -i '/^data/s/n1/new/' a.toml; echo 'pid-file = \"new.pid\"' >>a.toml");
+
+        assertThat(succeed("cd tmp; raftd status --config ../link").out()).contains("runs as");
+        assertThat(succeed(RELOAD).out()).contains("needs a restart for data");
+        assertThat(succeed(STOP).out()).startsWith("stopped").endsWith(" on " + dir + "/n1\n");
+
+        assertThat(nodes()).isEmpty();
+        assertThat(succeed(STOP).out()).startsWith("no node runs");
+    }
+
+    @Test
+    void nodeThatHasLostItsFileAndItsDataIsStoppedOnlyByForce() {
+        succeed(start + " --config a.toml && raftctl kv put precious 1 --timeout 50s");
+        assertFails("rm -r a.toml n1; " + STOP, 64, "may have the last copy");
+        assertThat(succeed(STOP + " --force").out()).startsWith("stopped process");
+    }
+
+    @Test
+    void directoryOnTheCommandLineNeedsNoFile() {
+        String options = " --config a.toml --data d";
+        succeed(start + options + "; echo bogus >>a.toml; raftd status" + options);
+        assertThat(succeed("raftd stop" + options).out()).startsWith("stopped process");
+        assertThat(run("raftd status" + options).exit()).isEqualTo(3);
+    }
+
+    @Test
+    void fileThatNamesTheDirectoryOfAnotherNodeDoesNotStopIt() {
+        succeed(start + " --config a.toml");
+        long other = startAnother("--data n2");
+
+        succeed("sed -i '/^data/s,n1,other/n2,' a.toml; " + STOP);
+
+        assertThat(nodes()).containsExactly(other);
+        assertFails(STOP, 64, "is for n1, but n2 runs on");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--data ../n2", ""})
+    void otherNodeWithTheSameFileIsLeftAlone(String data) {
+        succeed(start + " --config a.toml");
+        long other = startAnother("--config ../a.toml " + data);
+
+        assertThat(succeed(STOP + " && " + STOP).out()).contains("stopped", "no node runs");
+        assertFails("echo bogus >>a.toml; " + STOP, 2, "--data DIR");
+
+        assertThat(nodes()).containsExactly(other);
+    }
+
+    @Test
+    void twoNodesOfOneFileAreToldApartByTheirOptions() {
+        succeed(start + " --config a.toml; sed -i '/^data/s,n1,../n2,' a.toml");
+        startAnother("--config ../a.toml");
+
+        assertFails("echo bogus >>a.toml; " + STOP, 2, "2 nodes were started with");
+        assertThat(succeed(STOP + " --id n2").out()).endsWith(" on " + dir + "/n2\n");
+
+        assertThat(succeed(STATUS).out()).startsWith("n1 at");
+    }
+
+    @Test
+    void descriptorIsNotTheSameFileInAnotherProcess() {
+        succeed(start + " --config /dev/fd/7 7<a.toml; echo 'data = \"d\"' >b.toml");
+        assertThat(succeed("raftd stop --config /dev/fd/7 7<b.toml").out())
+                .startsWith("no node runs");
+    }
+
+    @Test
+    void nodeOfAnotherUserIsNotReportedAsAbsent() throws IOException {
+        TestHost.needsMounts();
+        succeed(start + " --config $PWD/a.toml; sed -i '/^data/s/n1/new/' a.toml");
+        String reader =
+                "setpriv --reuid 65534 --inh-caps +dac_override --ambient-caps +dac_override"
+                        + " --securebits +no_setuid_fixup ";
+        assertFails(reader + STOP, 2, "as the node's user");
+    }
+
+    @Test
+    void reloadRefusesOptionsThatWouldHaveNoEffect() {
+        String options = " --config a.toml --log-level debug --heartbeat 50ms";
+        succeed(start + options);
+        assertThat(succeed("raftd reload" + options).out()).isEqualTo("n1 has reloaded\n");
+
+        assertFails(RELOAD + " --leader-priority 9", 2, "set leader-priority in " + dir);
+        assertFails(RELOAD + " --log-level info", 2, "restart the node with --log-level info");
+        String byCopy = "raftd reload --config b.toml";
+        succeed("cp a.toml b.toml; " + byCopy);
+        assertFails("echo 'deny = [\"web\"]' >>b.toml; " + byCopy, 2, "not started with");
+        assertThat(succeed(RELOAD + " --heartbeat 60ms").out())
+                .isEqualTo("n1 has reloaded\n--heartbeat can change only with a restart\n");
+
+        succeed("echo 'leader-priority = 9' >>a.toml; " + RELOAD + " --leader-priority 9");
+    }
+
+    @Test
+    void reloadKeepsTheSettingsThatCameThroughAPipe() {
+        succeed("cat a.toml | " + start + " --config /dev/fd/7 7<&0");
+        assertThat(succeed("raftd reload --data n1").out()).isEqualTo("n1 has reloaded\n");
+    }
+
+    @Test
+    void supervisorReloadsByTheProcessId() {
+        succeed(start + " --config a.toml");
+        assertThat(succeed("raftd reload --pid $(cat pid)").out()).isEqualTo("n1 has reloaded\n");
+        assertFails("echo bogus >>a.toml; raftd reload --pid $(cat pid)", 6, "not reloaded");
+        assertFails("raftd reload --pid $$", 7, "no node runs as process");
+        assertFails("raftd reload --pid pid", 2, "is not a process id");
+    }
+}

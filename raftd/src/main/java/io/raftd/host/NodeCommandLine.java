@@ -1,0 +1,78 @@
+package io.raftd.host;
+
+import io.raftd.config.ConfigFile;
+import io.raftd.config.ExitException;
+import io.raftd.config.Flags;
+import io.raftd.config.Setting;
+import io.raftd.config.SettingValues;
+import io.raftd.files.FileKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options with which a running node was started. The kernel has them, so they are known for a
+ * node of any release, and no edit of a file changes them.
+ *
+ * @param config the value of {@code --config}, which may be relative to the node's working
+ *     directory
+ */
+record NodeCommandLine(
+        LocalProcess process,
+        Map<Setting, String> flags,
+        @Nullable Path config) {
+    /** Returns null if the process is not raftd, or has options that this release lacks. */
+    static @Nullable NodeCommandLine of(LocalProcess process) {
+        List<String> arguments = process.nodeArguments();
+        if (arguments == null) {
+            return null;
+        }
+        try {
+            Flags.Invocation started = new Flags("").parse(arguments.toArray(String[]::new));
+            return new NodeCommandLine(process, started.flags(), started.config());
+        } catch (ExitException ofAnotherRelease) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the real path of a configuration file, which need not exist any more. Returns null
+     * for standard input and other descriptors, whose names mean something else in each process.
+     */
+    static @Nullable Path realFile(@Nullable Path config) {
+        try {
+            return config == null
+                            || config.equals(ConfigFile.STDIN)
+                            || List.of(FileKind.STREAM, FileKind.CLOSED)
+                                    .contains(FileKind.of(config))
+                    ? null
+                    : config.toFile().getCanonicalFile().toPath();
+        } catch (IOException unreachable) {
+            return null;
+        }
+    }
+
+    /** Returns the {@link #realFile} that the node rereads, or null if that is none or unknown. */
+    @Nullable
+    Path file() {
+        if (config == null || config.isAbsolute() || config.equals(ConfigFile.STDIN)) {
+            return realFile(config);
+        }
+        Path cwd = process.workingDirectory().orElse(null);
+        return cwd == null ? null : realFile(cwd.resolve(config));
+    }
+
+    /** Returns the settings that a reload would give the node if it also had these flags. */
+    SettingValues settingsWith(Map<Setting, String> more) {
+        Map<Setting, String> all = new HashMap<>(flags);
+        all.putAll(more);
+        try {
+            return SettingValues.of(all, process.environment(), file());
+        } catch (ExitException reportedByTheReload) {
+            return SettingValues.of(all, process.environment(), null);
+        }
+    }
+}
