@@ -5,6 +5,7 @@ import io.raftd.assembly.StoredData;
 import io.raftd.capacity.MemoryPlan;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.MemoryWarnings;
+import io.raftd.files.FileSystemRisk;
 import io.raftd.host.OpenFiles;
 import io.raftd.kv.StoreHeap;
 import io.raftd.kv.history.HistoryPolicy;
@@ -48,6 +49,11 @@ final class AssemblySettings {
     }
 
     static NodeSetup setup(DaemonConfig config, boolean member, String version, SelfReport self) {
+        String fileSystem = FileSystemRisk.typeOf(config.data());
+        Advice risk = FileSystemRisk.of(config.id(), fileSystem);
+        if (risk != null) {
+            log.warn("{}", risk);
+        }
         return new NodeSetup(
                 options(config, member),
                 config.leaderPriority(),
@@ -57,7 +63,8 @@ final class AssemblySettings {
                 config.timing().slowWrite(),
                 config.housekeeping(),
                 self,
-                MemoryWarnings.of(config));
+                MemoryWarnings.of(config),
+                fileSystem);
     }
 
     private static Endpoint address(DaemonConfig config, boolean member) {

@@ -8,6 +8,7 @@ import io.raftd.config.MemoryWarnings;
 import io.raftd.config.Setting;
 import io.raftd.config.TlsConfig;
 import io.raftd.files.FileProblem;
+import io.raftd.files.FileSystemRisk;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.PortProbe;
 import io.raftd.kv.KeyValueStore;
@@ -261,12 +262,17 @@ final class StartupCheck {
     }
 
     /**
-     * Writes and fsyncs a small file in the data directory, or in its nearest existing ancestor.
+     * Checks the file system of the data directory, or of its nearest existing ancestor, and writes
+     * and fsyncs a small file there.
      */
     private void disk() {
         Path directory = config.data();
         while (!Files.exists(directory) && directory.getParent() != null) {
             directory = directory.getParent();
+        }
+        Advice risk = FileSystemRisk.of(config.id(), FileSystemRisk.typeOf(directory));
+        if (risk != null) {
+            err.println("raftd: warning: " + risk.text());
         }
         try {
             Path probe = Files.createTempFile(directory, ".raftd-check", null);

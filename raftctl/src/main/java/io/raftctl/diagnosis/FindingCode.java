@@ -212,6 +212,8 @@ public enum FindingCode {
     ZONE_HOLDS_QUORUM(note()),
     /** A voter reports no zone, although others do. */
     ZONE_UNSET(note()),
+    /** A node's data is on a file system that may lose it, such as tmpfs. */
+    RISKY_FILE_SYSTEM(note()),
     /** A node is waiting to be added to the cluster. */
     WAITING(note()),
     /**

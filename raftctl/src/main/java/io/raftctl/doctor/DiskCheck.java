@@ -4,7 +4,9 @@ import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Timers;
 import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.files.FileSystemRisk;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -13,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A check of {@code raftctl doctor} that finds members with slow fsyncs. Low disk space is reported
- * by {@link HealthCheck} instead.
+ * A check of {@code raftctl doctor} that finds members with slow fsyncs or an unsuitable file
+ * system. Low disk space is reported by {@link HealthCheck} instead.
  */
 final class DiskCheck implements DoctorCheck {
 
@@ -31,8 +33,24 @@ final class DiskCheck implements DoctorCheck {
             if (status.hasForceP99Us() && status.getForceP99Us() > limitUs) {
                 findings.add(slow(member, limitUs));
             }
+            Advice risk = FileSystemRisk.of(member.name(), status.getFileSystem());
+            if (risk != null) {
+                findings.add(risky(member, risk));
+            }
         }
         return findings;
+    }
+
+    private static Finding risky(Answer member, Advice risk) {
+        String type = member.status().getFileSystem();
+        return Finding.of(
+                        FindingCode.RISKY_FILE_SYSTEM,
+                        member.name(),
+                        risk.problem(),
+                        Step.run("member", "can-stop", member.name()))
+                .advising(risk.steps())
+                .groupedBy(type)
+                .with("fileSystem", type);
     }
 
     private static Finding slow(Answer member, long limitUs) {

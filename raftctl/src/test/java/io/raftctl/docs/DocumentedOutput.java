@@ -2,6 +2,7 @@ package io.raftctl.docs;
 
 import static java.util.stream.Collectors.joining;
 
+import io.raftctl.e2e.FileSystemWarning;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,7 +34,10 @@ final class DocumentedOutput {
     /** In the documented text, {@code ...} stands for any lines, or for any part of one line. */
     static boolean matches(String documented, String actual) {
         String regex = normalize(documented).map(DocumentedOutput::regex).collect(joining());
-        return normalize(actual).map(line -> line + "\n").collect(joining()).matches(regex);
+        return normalize(FileSystemWarning.removeFrom(actual))
+                .map(line -> line + "\n")
+                .collect(joining())
+                .matches(regex);
     }
 
     private static String regex(String line) {

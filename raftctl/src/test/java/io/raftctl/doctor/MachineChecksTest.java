@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Severity;
 import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.PoolUsage;
@@ -53,6 +54,24 @@ class MachineChecksTest {
         assertThat(finding.message()).contains("152 ms or longer");
         assertThat(Steps.labelled(finding.steps()).get(0)).contains("longer than a heartbeat");
         assertThat(finding.evidence()).containsEntry("forceP99Us", 152_000L);
+    }
+
+    @Test
+    void notesFileSystemsThatMayLoseTheData() {
+        for (String type : List.of("", "ext4", "xfs", "zfs")) {
+            assertThat(new FactsFixture()
+                            .all(status -> status.setFileSystem(type))
+                            .codes())
+                    .isEmpty();
+        }
+        for (String type : List.of("tmpfs", "overlay", "nfs", "nfs4")) {
+            FactsFixture fixture =
+                    new FactsFixture().node("n2", status -> status.setFileSystem(type));
+            assertThat(fixture.codes()).containsExactly(FindingCode.RISKY_FILE_SYSTEM);
+            Finding finding = fixture.finding(FindingCode.RISKY_FILE_SYSTEM);
+            assertThat(finding.message()).startsWith("the data of n2 is on " + type);
+            assertThat(finding.code().severity()).isEqualTo(Severity.NOTE);
+        }
     }
 
     @Test

@@ -34,7 +34,7 @@ class DetachIT extends ScriptedNode {
 
         long pid = Long.parseLong(Files.readString(dir.resolve("pid")).strip());
         assertThat(nodes()).containsExactly(pid);
-        assertThat(started.out())
+        assertThat(FileSystemWarning.removeFrom(started.out()))
                 .startsWith("raftd ready id=n1 ")
                 .isEqualTo(Files.readString(dir.resolve("ready")) + "raftd: running as process "
                         + pid + "; messages go to " + log + "\n");
@@ -81,7 +81,7 @@ class DetachIT extends ScriptedNode {
     void checkAndHelpStayInTheForeground() {
         Ended checked = succeed(node + " --detach check");
         assertThat(checked.out()).startsWith("ok: configuration of n1\n");
-        assertThat(checked.err()).isEmpty();
+        assertThat(FileSystemWarning.removeFrom(checked.err())).isEmpty();
         assertThat(dir.resolve("n1")).doesNotExist();
         assertThat(run(node + " check --log-file none/log").exit()).isEqualTo(2);
         assertThat(succeed("raftd --detach --help").out())

@@ -65,13 +65,14 @@ class DoctorIT {
 
     /**
      * Waits until doctor finds no problem. Ignores slow disks and writes, which are normal on a
-     * busy test machine.
+     * busy test machine, and the file system of its temporary files.
      */
     private static void awaitNoProblems(OperatedCluster cluster) {
         await().atMost(ProcessCluster.BOUND).untilAsserted(() -> {
             Ended ended = cluster.ctl("doctor", "-o", "json");
             List<Found> found = findings(ended).stream()
                     .filter(each -> !each.code.equals("SLOW_WRITES"))
+                    .filter(each -> !each.code.equals("RISKY_FILE_SYSTEM"))
                     .toList();
             assertThat(found)
                     .filteredOn(each -> !each.code.equals("SLOW_DISK"))

@@ -109,7 +109,8 @@ public final class NodeAssembly {
                 setup.version(),
                 services::status,
                 pools,
-                setup.memoryWarnings());
+                setup.memoryWarnings(),
+                setup.fileSystem());
         requests = createDispatcher(setup, resources);
     }
 

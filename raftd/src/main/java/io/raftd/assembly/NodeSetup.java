@@ -13,6 +13,7 @@ import java.util.List;
  * The settings of a {@link NodeAssembly}.
  *
  * @param slowWrite the duration above which a write counts as slow
+ * @param fileSystem the type of the data directory's file system, or "" if that is unknown
  */
 public record NodeSetup(
         NodeOptions options,
@@ -23,4 +24,5 @@ public record NodeSetup(
         Duration slowWrite,
         Housekeeping.Options housekeeping,
         SelfReport self,
-        List<Status.Warning> memoryWarnings) {}
+        List<Status.Warning> memoryWarnings,
+        String fileSystem) {}

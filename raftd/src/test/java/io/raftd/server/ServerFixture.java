@@ -175,7 +175,8 @@ final class ServerFixture {
                 "1.2.3",
                 services::status,
                 pools,
-                List.of());
+                List.of(),
+                "");
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !stopped && inputs.add(input),
                 report,

@@ -192,7 +192,8 @@ final class Incarnation implements NodeHost {
                 Duration.ofMillis(100),
                 new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null),
                 SelfReport.EMPTY,
-                List.of());
+                List.of(),
+                "");
     }
 
     private NodeResources resources() {

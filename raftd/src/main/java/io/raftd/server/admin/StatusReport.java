@@ -49,6 +49,7 @@ public final class StatusReport {
     private final Pools pools;
     private final List<Status.Warning> memoryWarnings;
     private String zone = "";
+    private final String fileSystem;
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
     public StatusReport(
@@ -59,7 +60,9 @@ public final class StatusReport {
             String version,
             LongFunction<CoordinationStatus> store,
             Pools pools,
-            List<Status.Warning> memoryWarnings) {
+            List<Status.Warning> memoryWarnings,
+            String fileSystem) {
+        this.fileSystem = fileSystem;
         this.memoryWarnings = memoryWarnings;
         this.pools = pools;
         this.store = store;
@@ -138,7 +141,9 @@ public final class StatusReport {
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
-        status.addAllPools(pools.usage()).addAllMemoryWarnings(memoryWarnings);
+        status.addAllPools(pools.usage())
+                .addAllMemoryWarnings(memoryWarnings)
+                .setFileSystem(fileSystem);
         status.addAllSharedSettings(housekeeping.self().sharedSettings());
         status.setCoordination(store.apply(now.machine().clusterTimeMs()));
         for (NodeStatus.Peer p : members.peers()) {
