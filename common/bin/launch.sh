@@ -147,13 +147,14 @@ default_heap=1
 # If the operator chooses a collector, heap size or class archive, drop our own choice. The JVM
 # refuses to start with two collectors or two kinds of archive, and -Xmx would override
 # -XX:MaxRAMPercentage.
-use_archive=1 heap_size=
+use_archive=1 heap_size='' sizing_flags=''
 operator_names=' '
 for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $operator_flags ${_JAVA_OPTIONS-}; do
     case $flag in
     -XX:+Use*GC) collector='' generations='' ;;
     -Xmx* | -XX:MaxHeapSize=*) default_heap='' heap_size=${flag#*[x=]} heap_size=${heap_size#*=} ;;
-    -Xms* | -XX:*HeapSize=* | -XX:M*RAM*=*) default_heap='' ;;
+    -Xms* | -XX:*HeapSize=* | -XX:M*RAM*=*) default_heap='' sizing_flags="$sizing_flags $flag" ;;
+    -XX:[+-]UseContainerSupport | -XX:ErgoHeapSizeLimit=*) sizing_flags="$sizing_flags $flag" ;;
     -Xshare:* | -XX:*SharedArchive* | -XX:AOT*) use_archive='' ;;
     esac
     name_of "$flag"
@@ -187,6 +188,20 @@ find_memory() {
     done </proc/self/cgroup
 }
 
+# Sets $heap_size to the bytes that the JVM derives from flags such as -XX:MaxRAMPercentage. It is
+# asked, because its rules and its view of a container differ between versions. It gets none of the
+# operator's other flags, which may open an agent's port or a log file.
+# shellcheck disable=SC2086 # word splitting is intended
+ask_for_heap_size() {
+    heap_size=$(
+        unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+        find_java java &&
+            "$java_home/bin/java" $sizing_flags -XX:+UseSerialGC -XX:-UsePerfData \
+                -XX:+PrintFlagsFinal -version </dev/null 2>/dev/null |
+            while read -r _ setting _ bytes _; do [ "$setting" != MaxHeapSize ] || echo "$bytes"; done
+    )
+}
+
 # Sets $heap to the flags for the size of raftd's heap, which limits the size of the state. A node
 # takes a quarter of a machine, or most of a container: 96 MiB of that are the JVM's own, and a
 # quarter of the rest is for network buffers. RAFTD_SHARED_BY nodes divide the memory among them.
@@ -194,7 +209,10 @@ heap=-Xmx512m
 size_heap() {
     find_memory
     heap=${limited:+-Draftd.memoryLimitMiB=$memory}
-    [ -n "$default_heap" ] || return 0
+    if [ -z "$default_heap" ]; then
+        [ -n "$heap_size" ] || ask_for_heap_size
+        return 0
+    fi
     case ${RAFTD_SHARED_BY-} in '' | 0* | *[!0-9]*) ;; *) memory=$((memory / RAFTD_SHARED_BY)) ;; esac
     mib=$((memory / 4)) least=512
     [ -z "$limited" ] || mib=$(((memory - 96) * 3 / 4)) least=64

@@ -217,6 +217,31 @@ class JavaFlagsIT {
         assertThat(flags.contains("-XX:GCTimeRatio=1")).isEqualTo(capped);
     }
 
+    /** Only the question about the heap goes to a real JVM. */
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:MaxRAM=24g -XX:MaxRAMPercentage=75, G1, -Xms512m",
+        "-XX:MaxRAM=2g -XX:MaxRAMPercentage=62.5, G1, -Xms512m",
+        "-XX:MaxRAM=512m -XX:MaxRAMPercentage=75, Serial, -Xms384m",
+        "-XX:MaxRAM=8g, G1, -Xms512m",
+        "-XX:MaxRAM=1g -Xms1g, G1, -Xms1g",
+        "-XX:MaxRAM=24g -XX:MaxRAMPercentage=75 -Xmx256m, Serial, -Xms256m",
+        "-XX:MaxRAM=24g -XX:MaxRAMPercentage=75 -XX:+UseParallelGC, Parallel, -Xms512m"
+    })
+    void heapThatTheJvmSizesGetsItsCollectorToo(String options, String collector, String initial)
+            throws Exception {
+        checkout.java(
+                "jvm/a",
+                "17",
+                "case $* in *PrintFlagsFinal*) exec '%s/bin/java' \"$@\" ;; esac\n"
+                                .formatted(System.getProperty("java.home"))
+                        + STRICT.formatted("unknown"));
+        checkout.with("RAFTD_JAVA_OPTS", options + " -agentlib:only-for-the-node");
+        assertThat(flags(DAEMON))
+                .filteredOn(flag -> flag.endsWith("GC") || flag.startsWith("-Xms"))
+                .containsExactlyInAnyOrder("-XX:+Use" + collector + "GC", initial);
+    }
+
     /**
      * The JVM reads these variables before the command line, and the last setting of a flag wins. A
      * flag from the launcher would therefore override the operator's setting.
