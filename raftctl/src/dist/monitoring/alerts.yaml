@@ -21,6 +21,20 @@ groups:
           summary: "No node of {{ $labels.job }} answers"
           description: "next: raftctl doctor"
 
+      # A target that service discovery has dropped has no "up" at all. The first part names the
+      # job, for an hour. The second goes on for as long as no job has a target.
+      - alert: RaftdNoTargets
+        expr: |
+          (group by (job) (max_over_time(up{job=~"raftd.*"}[1h]))
+          unless group by (job) (up{job=~"raftd.*"}))
+          or on () absent(up{job=~"raftd.*"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Prometheus has no target for {{ or $labels.job "any raftd job" }}'
+          description: "next: raftctl status"
+
       - alert: RaftdNoLeader
         expr: raftd_has_leader == 0
         for: 1m

@@ -26,6 +26,9 @@ class AlertRulesTest {
     /** This alert takes hours, so it has a test instead of a recording. */
     private static final String CLUSTER_CHANGED = "RaftdClusterChanged";
 
+    /** This alert is about Prometheus' list of targets, which no fault of a node changes. */
+    private static final String NO_TARGETS = "RaftdNoTargets";
+
     @Test
     void promtoolAcceptsTheRules() throws IOException {
         Promtool.run("", "check", "rules", "--lint-fatal", AlertRules.FILE.toString());
@@ -41,7 +44,8 @@ class AlertRulesTest {
                 .isNotEmpty()
                 .allMatch(alert -> arguments.toString().contains("/" + alert + "-")
                         || HealthAlertsTest.expectedAlerts().contains(alert)
-                        || alert.equals(CLUSTER_CHANGED));
+                        || alert.equals(CLUSTER_CHANGED)
+                        || alert.equals(NO_TARGETS));
         Promtool.run("", arguments.toArray(String[]::new));
     }
 
@@ -72,6 +76,8 @@ class AlertRulesTest {
                   - expr: ALERTS
                     eval_time: 15m
                 input_series:
+                  - series: up{job="raftd"}
+                    values: 1+0x15
                   - series: raftd_is_leader
                     values: 1+0x15
                   - series: raftd_last_index
@@ -79,6 +85,40 @@ class AlertRulesTest {
                   - series: raftd_applied_index
                     values: 0+100x10 1000+0x3 1500
             """, directory.resolve("test.yaml"));
+    }
+
+    /** One job loses a target, and later its last one. The other job does so at minute 100. */
+    @ParameterizedTest
+    @EnumSource
+    void jobWithoutTargetsIsReported(ScrapeInterval interval, @TempDir Path directory)
+            throws IOException {
+        interval.check("""
+            tests:
+              - interval: 1m
+                promql_expr_test:
+                  - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+                    eval_time: 19m
+                  - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+                    eval_time: 25m
+                    exp_samples: [{labels: '{alertname="%1$s",job="raftd-a"}', value: 1}]
+                  - expr: ALERTS
+                    eval_time: 90m
+                  - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+                    eval_time: 105m
+                    exp_samples: [{labels: '{alertname="%1$s",job="raftd-b"}', value: 1}]
+                  - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+                    eval_time: 200m
+                    exp_samples: [{labels: '{alertname="%1$s"}', value: 1}]
+                input_series:
+                  - series: up{job="raftd-a",instance="n1"}
+                    values: 1+0x10 stale
+                  - series: up{job="raftd-a",instance="n2"}
+                    values: 1+0x20 stale
+                  - series: up{job="raftd-b",instance="n1"}
+                    values: 1+0x100 stale
+                  - series: up{job="other"}
+                    values: 1+0x200
+            """.formatted(NO_TARGETS), directory.resolve("test.yaml"));
     }
 
     /** The old cluster runs for 20 minutes, and the new one starts two hours later. */
@@ -95,6 +135,8 @@ class AlertRulesTest {
                     eval_time: 220m
                     exp_samples: [{value: 60}]
                 input_series:
+                  - series: up{job="raftd"}
+                    values: 1+0x220
                   - series: raftd_cluster_info{job="raftd",cluster_id="old"}
                     values: 1+0x20
                   - series: raftd_cluster_info{job="raftd",cluster_id="new"}
