@@ -42,8 +42,10 @@ record RpmPackage(Path tree, String version, String architecture, int time) {
             require(rpm);
             rpm.setHeaderCustomizer(header -> header.putInt(RpmTag.BUILDTIME, time));
             rpm.setPostTransactionScript(HOOK + " installed");
-            // The argument is the number of versions that stay installed.
-            rpm.setPreRemoveScript("[ \"$1\" != 0 ] || " + HOOK + " removing");
+            // The argument is the number of versions that stay installed. rpm has no purge, so a
+            // removal also disables the units.
+            rpm.setPreRemoveScript("[ \"$1\" != 0 ] || { " + HOOK
+                    + " removing && systemctl --quiet disable raftd-backup.timer raftd.service; }");
             rpm.setPostRemoveScript("[ ! -d /run/systemd/system ] || systemctl daemon-reload");
             for (Path path : paths.sorted().toList()) {
                 add(rpm.newContext(), path);

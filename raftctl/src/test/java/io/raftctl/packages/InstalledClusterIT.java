@@ -289,7 +289,7 @@ class InstalledClusterIT {
     void removeKeepsTheDataAndPurgeDeletesIt() throws Exception {
         String pid = n1.run(PID);
         n1.run("systemctl revert raftd; apt-get remove -y raftd; [ ! -e /proc/" + pid + " ]");
-        n1.run("dpkg -i new.deb; systemctl enable --now raftd; raftctl wait leader");
+        n1.run("dpkg -i new.deb; systemctl start raftd; raftctl wait leader");
         assertThat(n1.run("raftctl kv get greeting --timeout 1m")).endsWith("nightly");
 
         n1.run("apt-get purge -y raftd");

@@ -112,6 +112,7 @@ class PackagesIT {
         machine.run("rpm -e --force-debian raftd; [ ! -e /usr/share/raftd ]");
         assertThat(machine.run("systemctl show -P ActiveState raftd")).isEqualTo("inactive");
         assertThat(machine.run("ls /var/lib/raftd")).isNotEmpty();
+        assertThat(machine.run("find /etc/systemd -name 'raftd*'")).isEmpty();
     }
 
     @Test
@@ -132,15 +133,55 @@ class PackagesIT {
         machine.run("apt-get install -y needrestart; needrestart -r a");
         assertThat(machine.run("systemctl show -P MainPID raftd")).isEqualTo(pid);
 
-        machine.run("echo bogus >>/etc/raftd/raftd.toml; systemctl reload raftd");
+        machine.run("systemctl reload raftd; echo bogus >>/etc/raftd/raftd.toml");
+        machine.run("! systemctl reload raftd");
+        assertThat(machine.run("systemctl is-active raftd; systemctl show -P MainPID raftd"))
+                .endsWith(pid);
         machine.eventually("journalctl -u raftd -p err | grep 'not reloaded'");
         assertThat(machine.run("journalctl -u raftd -p warning"))
-                .doesNotContain("INFO", "raftd ready");
+                .doesNotContain("INFO", "raftd ready", "has reloaded");
 
         machine.run("touch -c /usr/lib/jvm/default-java/bin/java");
         machine.run("dpkg-trigger --no-await --by-package=dpkg /usr/lib/jvm");
         machine.run("dpkg --triggers-only --pending");
         assertStartsFromArchives(machine.as("nobody"));
+    }
+
+    @Test
+    void unitsStayEnabledUntilThePurge() throws Exception {
+        Bash machine = network.boot(1);
+        String install = "dpkg -i /dist/*_$(dpkg --print-architecture).deb";
+        machine.run(install + "; systemctl enable raftd raftd-backup.timer; dpkg -r raftd");
+
+        assertThat(machine.run("echo '#' >/etc/raftd/raftd.toml; " + install))
+                .contains("systemctl start raftd.service raftd-backup.timer");
+        assertThat(machine.run("systemctl show -P UnitFileState raftd raftd-backup.timer"))
+                .isEqualToIgnoringWhitespace("enabled enabled");
+
+        machine.run("dpkg --purge raftd");
+        assertThat(machine.run("find /etc -name 'raftd*'")).isEmpty();
+    }
+
+    @Test
+    void purgeDeletesAllButWhatIsMountedBelowItsDirectories() throws Exception {
+        Bash machine = network.boot(1);
+        String purge = machine.run("""
+                dpkg --unpack /dist/*_$(dpkg --print-architecture).deb
+                mkdir -p /etc/raftd/tls /var/lib/raftd /srv/kept
+                mount -t tmpfs tmpfs /var/lib/raftd
+                cd /var/lib/raftd
+                mkdir -p 'a b/volume' bound
+                mount -t tmpfs tmpfs 'a b/volume'
+                mount --bind /srv/kept bound
+                ln -s /srv/kept link
+                touch /etc/raftd/tls/tls.key .raftd 'a b/gone' 'a b/volume/file' /srv/kept/file
+                dpkg --purge raftd""");
+
+        assertThat(purge).contains("/var/lib/raftd/a b/volume", "/var/lib/raftd/bound");
+        assertThat(machine.run("[ ! -e /etc/raftd ]; find /var/lib/raftd ! -type d")
+                        .lines())
+                .containsExactlyInAnyOrder(
+                        "/var/lib/raftd/a b/volume/file", "/var/lib/raftd/bound/file");
     }
 
     /** The earlier package has only its conffile, from which dpkg decides whether to ask. */
