@@ -149,6 +149,7 @@ class RunningNodeIT extends ScriptedNode {
         assertThat(succeed("raftd reload" + options).out()).isEqualTo("n1 has reloaded\n");
 
         assertFails(RELOAD + " --leader-priority 9", 2, "set leader-priority in " + dir);
+        assertFails(RELOAD + " --zone east", 2, "set zone in " + dir);
         assertFails(RELOAD + " --log-level info", 2, "restart the node with --log-level info");
         String byCopy = "raftd reload --config b.toml";
         succeed("cp a.toml b.toml; " + byCopy);

@@ -107,7 +107,8 @@ final class RaftdPage {
                         + " that is unknown. `reload` exits with 0 on success, 6 if the"
                         + " configuration or the TLS files are invalid, 7 if no node runs,"
                         + " 4 if it lacks the permission, 2 if its `--leader-priority`,"
-                        + " `--log-level` or `--config` would have no effect, and 1 otherwise.")
+                        + " `--zone`, `--log-level` or `--config` would have no effect, and 1"
+                        + " otherwise.")
                 .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
                         + " has locked the data directory. You can therefore stop a node that"
                         + " is still starting. It refuses the file of another"

@@ -33,8 +33,11 @@ record ReloadOptions(Flags.Invocation command, NodeCommandLine node) {
                             ? "restart the node with --config " + ShellWord.of(file)
                             : "edit " + own + ", and give --config that file");
         }
-        Advice priority = refusal(Setting.LEADER_PRIORITY, DaemonConfig::leaderPriority);
-        return priority != null ? priority : refusal(Setting.LOG_LEVEL, DaemonConfig::level);
+        Advice refusal = refusal(Setting.LEADER_PRIORITY, DaemonConfig::leaderPriority);
+        if (refusal == null) {
+            refusal = refusal(Setting.ZONE, DaemonConfig::zone);
+        }
+        return refusal != null ? refusal : refusal(Setting.LOG_LEVEL, DaemonConfig::level);
     }
 
     /** A container knows the file by another path, and another user's paths may be hidden. */
