@@ -170,7 +170,12 @@ class StartStopIT extends ScriptedNode {
     void nodeWaitsForItsDirectoryAndDoctorAdvisesNoMore(String accident, String cure, String advice)
             throws IOException {
         TestHost.needsMounts();
-        succeed("setpriv --bounding-set -all " + start.replace("--data n1", "--data srv/n1")
+        // Without its capabilities, root cannot enter a checkout in another user's home directory.
+        succeed("mkdir copy && cp -rL '%1$s/raftd/bin' '%1$s/raftctl/target/stage/lib' copy"
+                        .formatted(Launchers.ROOT)
+                + " && cp -r '" + Launchers.ROOT + "/common/bin' copy/libexec");
+        succeed("setpriv --bounding-set -all copy/bin/"
+                + start.replace("--data n1", "--data srv/n1")
                 + " && raftctl kv put precious 1 --timeout 50s");
         run(accident + "; raftctl kv put during 1 --timeout 2s");
         assertFails("raftd stop --data srv/n1", 64, "still runs");
