@@ -17,10 +17,6 @@ public final class InvalidInputException extends IllegalArgumentException {
         return next;
     }
 
-    public Advice advice() {
-        return Advice.of(String.valueOf(getMessage()), next);
-    }
-
     /** Returns this error with a prefix that locates the input, such as an option's name. */
     public InvalidInputException at(String origin) {
         return new InvalidInputException(origin + ": " + getMessage(), next);
