@@ -32,6 +32,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -364,7 +365,9 @@ class RecordingTest {
         String written = new RecordingCodec()
                 .write(Poll.of(null, 0, List.of(), List.of(), logs, null, TrialRead.NO_PROBLEM));
         assertThat(written).doesNotContain("secret", "value");
-        assertThat(new RecordingCodec().read(written).logs().get("n1").lines())
+        assertThat(Objects.requireNonNull(
+                                new RecordingCodec().read(written).logs().get("n1"))
+                        .lines())
                 .containsExactly(new Line(1, 2, "command", 40, 5, "put k", 7, "alice", null));
     }
 }

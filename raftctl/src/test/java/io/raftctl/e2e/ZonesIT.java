@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,10 @@ class ZonesIT {
                         node.id().equals("n5")
                                 ? List.of("--config", config.toString())
                                 : List.of(
-                                        "--zone", ZONES.get("a").contains(node.id()) ? "a" : "b")));
+                                        "--zone",
+                                        Objects.requireNonNull(ZONES.get("a")).contains(node.id())
+                                                ? "a"
+                                                : "b")));
         awaitZones("cannot lose a; can lose b");
         assertThat(cluster.inside("doctor").out()).contains("ZONE_HOLDS_QUORUM");
         Files.writeString(config, "zone = \"c\"\n");
@@ -70,7 +74,7 @@ class ZonesIT {
 
     /** The slow disks of zone b keep the joint configuration from being committed. */
     private void promotionStillNeedsTheOldVoters() {
-        cluster.delayFsyncs(10_000, ZONES.get("b"));
+        cluster.delayFsyncs(10_000, Objects.requireNonNull(ZONES.get("b")));
         CompletableFuture<Ended> promotion = CompletableFuture.supplyAsync(
                 () -> cluster.inside("member", "promote", "n5", "--force"));
         JsonObject joint = await().atMost(ProcessCluster.BOUND)
