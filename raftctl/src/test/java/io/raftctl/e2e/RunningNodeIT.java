@@ -6,6 +6,7 @@ import io.raftd.cluster.TestHost;
 import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,20 +110,51 @@ class RunningNodeIT extends ScriptedNode {
         long other = startAnother("--config ../a.toml " + data);
 
         assertThat(succeed(STOP + " && " + STOP).out()).contains("stopped", "no node runs");
-        assertFails("echo bogus >>a.toml; " + STOP, 2, "--data DIR");
+        assertFails("echo bogus >>a.toml; " + STOP, 2, "--data ");
 
         assertThat(nodes()).containsExactly(other);
     }
 
     @Test
-    void twoNodesOfOneFileAreToldApartByTheirOptions() {
+    void twoNodesOfOneFileAreToldApartByTheirDirectories() {
         succeed(start + " --config a.toml; sed -i '/^data/s,n1,../n2,' a.toml");
         startAnother("--config ../a.toml");
 
         assertFails("echo bogus >>a.toml; " + STOP, 2, "2 nodes were started with");
-        assertThat(succeed(STOP + " --id n2").out()).endsWith(" on " + dir + "/n2\n");
+        assertFails(STOP + " --id n2", 2, "--data " + dir + "/n2");
+        assertThat(succeed(STOP + " --data n2").out()).endsWith(" on " + dir + "/n2\n");
 
         assertThat(succeed(STATUS).out()).startsWith("n1 at");
+    }
+
+    @Test
+    void nodeOfASharedFileIsLeftAloneFromAnotherWorkingDirectory() {
+        succeed("echo 'data = \"data\"' >shared.toml; mkdir other disk; ln -s ../disk other/data");
+        long other = startAnother("--config ../shared.toml");
+
+        for (String options : List.of("", " --id n2", " --id n2 --listen " + address)) {
+            assertThat(succeed("raftd stop --config shared.toml" + options).out())
+                    .startsWith("no node runs");
+        }
+        assertThat(nodes()).containsExactly(other);
+    }
+
+    @Test
+    void fileThatNowDescribesAnotherNodeDoesNotStopTheFormerOne() {
+        succeed("ln -s a.toml link; " + start + " --config link; sed s/n1/n2/ a.toml >b.toml");
+        assertThat(succeed("ln -sf b.toml link; raftd stop --config b.toml").out())
+                .startsWith("no node runs");
+        assertThat(nodes()).hasSize(1);
+    }
+
+    @Test
+    void nodeWithFlagsOfItsOwnIsNamedOnceTheFileHasLostItsData() {
+        succeed("echo \"data = '$PWD/other/data'\" >b.toml");
+        startAnother("--config ../b.toml");
+        assertFails(
+                "sed -i s,other/,, b.toml; raftd stop --config b.toml",
+                2,
+                "--data " + dir + "/other/data");
     }
 
     @Test
@@ -140,6 +172,7 @@ class RunningNodeIT extends ScriptedNode {
                 "setpriv --reuid 65534 --inh-caps +dac_override --ambient-caps +dac_override"
                         + " --securebits +no_setuid_fixup ";
         assertFails(reader + STOP, 2, "as the node's user");
+        assertThat(succeed(reader + STOP + " --listen 127.0.0.1:1").out()).startsWith("no node");
     }
 
     @Test

@@ -274,6 +274,11 @@ public record DaemonConfig(
         return options.get(Setting.DATA, FileNames::data);
     }
 
+    /** Returns the value of {@code --data} without resolving it against the working directory. */
+    public static Path dataAsTyped(SettingValues options) {
+        return options.get(Setting.DATA, FileNames::parse);
+    }
+
     public static @Nullable Path pidFile(SettingValues options) {
         return path(options, Setting.PID_FILE);
     }

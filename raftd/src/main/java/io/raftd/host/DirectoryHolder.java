@@ -116,10 +116,6 @@ record DirectoryHolder(
         return state != null && !state.directory().isEmpty();
     }
 
-    boolean isSameProcess(DirectoryHolder other) {
-        return process != null && process.equals(other.process);
-    }
-
     @Nullable
     NodeCommandLine commandLine() {
         return process == null ? null : NodeCommandLine.of(process);

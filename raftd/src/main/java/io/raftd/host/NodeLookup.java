@@ -24,12 +24,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the node that {@code raftd stop}, {@code status} or {@code reload} is meant for.
  *
- * <p>{@code --pid} and {@code --data} name it directly. A configuration file may have been edited
- * or deleted since the start, so {@code --config} means the node that was started with that file.
- * Only if there is none does it mean the directory that the file names now.
+ * <p>{@code --pid} and {@code --data} name it directly. Otherwise it is the node that runs on the
+ * directory in the configuration file. But that file may have been edited or deleted since the
+ * start, so if there is no such node, it is the one that was started with the file. Several nodes
+ * can share a file. If it is unclear which is meant, the command fails and touches none.
  */
 public final class NodeLookup {
     static final String AS_OWNER = "run this command as the node's user, or as root";
+
+    /** The flags in which nodes differ that share a file, unless they have their own --data. */
+    private static final List<Setting> IDENTIFYING = List.of(Setting.ID, Setting.LISTEN);
 
     private final Flags.Invocation invocation;
 
@@ -68,67 +72,99 @@ public final class NodeLookup {
     }
 
     private @Nullable DirectoryHolder withFile(Path file) throws IOException {
-        List<DirectoryHolder> meant = new ArrayList<>();
-        AccessDeniedException hidden = null;
-        for (LocalProcess process : FileLocks.owners()) {
-            NodeCommandLine node = NodeCommandLine.of(process);
-            // A node with its own --data may share the file with others.
-            if (node == null
-                    || node.flags().containsKey(Setting.DATA)
-                    || !file.equals(node.file())) {
-                continue;
-            }
-            try {
-                DirectoryHolder holder = process.sees(file) ? DirectoryHolder.of(process) : null;
-                if (holder != null && isMeant(node, holder)) {
-                    meant.add(holder);
-                }
-            } catch (AccessDeniedException e) {
-                // In a container, the same path usually means another file.
-                hidden = process.ownPid() == process.pid() ? e : hidden;
-            }
+        DirectoryHolder named = options.has(Setting.DATA) ? onDirectory() : null;
+        if (named != null
+                && !hasOtherId(named.state() == null ? null : named.state().id())) {
+            return named;
         }
-        if (!meant.isEmpty()) {
-            return meant.size() == 1 ? meant.get(0) : oneOf(meant, file);
+        List<Candidate> candidates = startedWith(file);
+        if (candidates.size() == 1 && candidates.get(0).certain) {
+            return candidates.get(0).holder;
         }
-        DirectoryHolder holder = onDirectory();
+        if (!candidates.isEmpty()) {
+            throw ExitException.usage(
+                    Phrases.count(candidates.size(), "node was", "nodes were") + " started with "
+                            + file + ", which no longer says where the data is",
+                    "name the one that you mean: "
+                            + Phrases.or(candidates.stream()
+                                    .map(node -> "--data " + ShellWord.of(node.holder.data()))
+                                    .toList()));
+        }
+        DirectoryHolder holder = named != null ? named : onDirectory();
         if (holder != null) {
             requireSameId(holder, file);
-        } else if (hidden != null) {
-            throw hidden;
         }
         return holder;
     }
 
     /**
-     * Returns false if the node may be another one that shares the file. Such nodes get their ids
-     * or addresses as flags, and their data from a relative path in a working directory of their
-     * own.
+     * A running node that the command may be meant for.
+     *
+     * @param certain whether the command repeats the node's {@link #IDENTIFYING} flags, if any
      */
-    private boolean isMeant(NodeCommandLine node, DirectoryHolder holder) {
-        if (invocation.flags().containsKey(Setting.ID)) {
-            return holder.state() != null && holder.state().id().equals(DaemonConfig.id(options));
+    private record Candidate(DirectoryHolder holder, boolean certain) {}
+
+    /** Returns the nodes that were started with the file, without those that are clearly others. */
+    private List<Candidate> startedWith(Path file) throws IOException {
+        List<Candidate> found = new ArrayList<>();
+        for (LocalProcess process : FileLocks.owners()) {
+            NodeCommandLine node = NodeCommandLine.of(process);
+            DirectoryHolder holder =
+                    node != null && file.equals(node.file()) && !hasOtherFlags(node)
+                            ? holderOf(process, file)
+                            : null;
+            if (node == null
+                    || holder == null
+                    || holder.state() != null && hasOtherId(holder.state().id())) {
+                continue;
+            }
+            boolean certain = IDENTIFYING.stream()
+                    .filter(node.flags()::containsKey)
+                    .allMatch(invocation.flags()::containsKey);
+            if (certain || !isStillDescribed(node, holder)) {
+                found.add(new Candidate(holder, certain));
+            }
         }
-        return !(node.flags().containsKey(Setting.ID) || node.flags().containsKey(Setting.LISTEN))
-                || node.process()
-                        .workingDirectory()
-                        .filter(cwd -> cwd.getParent() != null && holder.data().startsWith(cwd))
-                        .filter(cwd -> !cwd.equals(Path.of("").toAbsolutePath()))
-                        .isEmpty();
+        return found;
     }
 
-    /** Of several nodes that were started with the file, returns the one that it describes now. */
-    private DirectoryHolder oneOf(List<DirectoryHolder> nodes, Path file) throws IOException {
-        DirectoryHolder named = options.has(Setting.DATA) ? onDirectory() : null;
-        if (named != null && nodes.stream().anyMatch(node -> node.isSameProcess(named))) {
-            return named;
+    /** Returns null for a node in a container, where the same path usually means another file. */
+    private static @Nullable DirectoryHolder holderOf(LocalProcess process, Path file)
+            throws IOException {
+        try {
+            return process.sees(file) ? DirectoryHolder.of(process) : null;
+        } catch (AccessDeniedException e) {
+            if (process.ownPid() == process.pid()) {
+                throw e;
+            }
+            return null;
         }
-        throw ExitException.usage(
-                nodes.size() + " nodes were started with " + file,
-                "name one: "
-                        + Phrases.or(nodes.stream()
-                                .map(node -> "--data " + ShellWord.of(node.data()))
-                                .toList()));
+    }
+
+    private boolean hasOtherFlags(NodeCommandLine node) {
+        String listen = invocation.flags().get(Setting.LISTEN);
+        return node.flags().containsKey(Setting.DATA)
+                || hasOtherId(node.flags().get(Setting.ID))
+                || listen != null && !listen.equals(node.flags().get(Setting.LISTEN));
+    }
+
+    private boolean hasOtherId(@Nullable String id) {
+        return id != null
+                && options.has(Setting.ID)
+                && !DaemonConfig.id(options).equals(id);
+    }
+
+    /**
+     * Returns whether the file leads to the node's data from the node's own working directory. From
+     * the command's, it has led elsewhere, so the command is for a node that works in this one.
+     */
+    private boolean isStillDescribed(NodeCommandLine node, DirectoryHolder holder)
+            throws IOException {
+        Path cwd = node.process().workingDirectory().orElse(null);
+        Path data = cwd == null || !options.has(Setting.DATA)
+                ? null
+                : cwd.resolve(DaemonConfig.dataAsTyped(options));
+        return data != null && Files.exists(data) && Files.isSameFile(data, holder.data());
     }
 
     /** Throws ExitException if the file names the directory of another node. */
