@@ -203,6 +203,21 @@ public final class ClusterProbe implements Closeable {
         return sighting(node, outcome, before + (machine.currentTimeMillis() - before) / 2);
     }
 
+    /**
+     * Returns a newer answer of the same node, or its failure. A node that has failed before is not
+     * asked, so that one which hangs is awaited only once.
+     */
+    public Sighting askAgain(Sighting old) {
+        if (old.status() == null) {
+            return old;
+        }
+        long before = machine.currentTimeMillis();
+        Outcome outcome = client.ask(old.address(), QUERY);
+        Failure.checkInterrupted();
+        Sighting now = sighting(old.address(), outcome, (before + machine.currentTimeMillis()) / 2);
+        return outcome.ok() ? now.with(old.contact()) : now;
+    }
+
     private static Sighting sighting(String address, Outcome outcome, long ourTimeMs) {
         if (!outcome.ok()) {
             return Sighting.of(address, outcome.advice());

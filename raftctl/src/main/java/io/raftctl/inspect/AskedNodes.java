@@ -1,20 +1,16 @@
 package io.raftctl.inspect;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
-import io.raftd.client.ClusterClient;
-import io.raftd.client.NodeReply;
+import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.Outcome;
+import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Step;
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,30 +22,18 @@ import org.jspecify.annotations.Nullable;
  * does not answer is left out, with a warning.
  */
 final class AskedNodes implements Closeable {
-    private static final Request STATUS =
-            Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
-
     private final Globals globals;
-    private final ClusterClient client;
+    private final ClusterProbe probe;
     private final @Nullable String named;
     private final String topic;
-    private final Set<String> missing = new HashSet<>();
 
-    /** The id of the named node, or null until it has answered. */
-    private @Nullable String namedId;
+    /** The addresses of the nodes to ask, by their {@link FoundNodes#label}. */
+    private final Map<String, String> addresses = new TreeMap<>();
 
-    /**
-     * One node's response, or why there is none.
-     *
-     * @param node the node's id, or its address if the id is unknown
-     */
-    private record Reply(String node, Outcome outcome) {
-        String cause() {
-            return outcome.code() == ErrorCode.INVALID
-                    ? "its version of raftd cannot send them"
-                    : outcome.advice().problem();
-        }
-    }
+    /** Why a node has not answered the latest request, by its label. */
+    private final Map<String, String> missing = new TreeMap<>();
+
+    private boolean tooOld;
 
     /**
      * Connects to the cluster.
@@ -59,18 +43,22 @@ final class AskedNodes implements Closeable {
      */
     AskedNodes(Globals globals, @Nullable String named, String topic) {
         this.globals = globals;
-        this.client = globals.clients().create();
+        this.probe = new ClusterProbe(globals);
         this.named = named;
         this.topic = topic;
     }
 
     /** Returns the responses by node, sorted. Fails if there is none. */
     Map<String, Response> first(Request request) {
-        List<Reply> replies = send(request, globals.timeout(Globals.REQUEST_TIMEOUT));
-        if (replies.stream().noneMatch(reply -> reply.outcome.ok())) {
-            throw failure(replies);
+        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
+        FoundNodes found = FoundNodes.poll(probe, timeout, named);
+        choose(found, named == null ? found.all() : List.of(found.find(named)));
+        Map<String, Response> responses = send(request, timeout);
+        if (responses.isEmpty()) {
+            throw failure();
         }
-        return responses(replies);
+        warnExcept(Set.of());
+        return responses;
     }
 
     /**
@@ -78,71 +66,81 @@ final class AskedNodes implements Closeable {
      * lost the right to ask.
      */
     Map<String, Response> again(Request request, Duration timeout) {
-        return responses(send(request, timeout));
+        Set<String> told = Set.copyOf(missing.keySet());
+        missing.clear();
+        FoundNodes found = named == null ? FoundNodes.of(probe, probe.statuses(timeout)) : null;
+        if (found != null && found.view().isAnswered()) {
+            choose(found, found.all());
+        } else if (found != null) {
+            addresses.keySet().forEach(node -> missing.put(node, "no node answers"));
+        }
+        Map<String, Response> responses = send(request, timeout);
+        warnExcept(told);
+        return responses;
     }
 
     /** Returns the nodes that did not answer the latest request, sorted. */
     List<String> missing() {
-        return missing.stream().sorted().toList();
+        return List.copyOf(missing.keySet());
     }
 
-    private List<Reply> send(Request request, Duration timeout) {
-        List<Reply> replies = new ArrayList<>();
-        if (named == null) {
-            for (NodeReply reply : Failure.checkAdmitted(client.askAll(request, timeout))) {
-                String node = reply.node().isEmpty() ? reply.endpoint().toString() : reply.node();
-                replies.add(new Reply(node, reply.outcome()));
+    private void choose(FoundNodes found, List<NodeView> nodes) {
+        addresses.clear();
+        for (NodeView node : nodes) {
+            addresses.put(found.label(node), found.addressOf(node));
+            if (!node.isReachable()) {
+                missing.put(found.label(node), node.advice().problem());
             }
-        } else {
-            if (namedId == null) {
-                namedId = Failure.check(client.ask(named, STATUS, timeout))
-                        .response()
-                        .getStatus()
-                        .getNode();
+        }
+    }
+
+    /** Asks the nodes that are not missing already. */
+    private Map<String, Response> send(Request request, Duration timeout) {
+        Map<String, Response> responses = new TreeMap<>();
+        addresses.forEach((node, address) -> {
+            if (missing.containsKey(node)) {
+                return;
             }
-            Outcome outcome = client.ask(named, request, timeout);
-            if (outcome.code() == ErrorCode.DENIED) {
+            Outcome outcome = probe.client().ask(address, request, timeout);
+            Failure.checkInterrupted();
+            if (outcome.ok()) {
+                responses.put(node, outcome.response());
+            } else if (outcome.code() == ErrorCode.DENIED) {
                 throw Failure.of(outcome);
+            } else if (outcome.code() == ErrorCode.INVALID) {
+                tooOld = true;
+                missing.put(node, "its version of raftd cannot send them");
+            } else {
+                missing.put(node, outcome.advice().problem());
             }
-            replies.add(new Reply(namedId, outcome));
-        }
-        Failure.checkInterrupted();
-        return replies;
+        });
+        return responses;
     }
 
-    private Map<String, Response> responses(List<Reply> replies) {
-        Map<String, Response> found = new TreeMap<>();
-        replies.stream()
-                .filter(reply -> reply.outcome.ok())
-                .forEach(reply -> found.put(reply.node, reply.outcome.response()));
-        missing.removeAll(found.keySet());
-        for (Reply reply : replies) {
-            // A node that has moved is also asked at its old address.
-            if (!found.containsKey(reply.node) && missing.add(reply.node)) {
-                globals.warn(
-                        "the " + topic + " of " + reply.node + " are missing: " + reply.cause());
+    private void warnExcept(Set<String> told) {
+        missing.forEach((node, cause) -> {
+            if (!told.contains(node)) {
+                globals.warn("the " + topic + " of " + node + " are missing: " + cause);
             }
-        }
-        return found;
+        });
     }
 
-    private Failure failure(List<Reply> replies) {
-        boolean old = replies.stream().anyMatch(each -> each.outcome.code() == ErrorCode.INVALID);
+    private Failure failure() {
         return new Failure(
-                        old ? ErrorCode.FAILED : ErrorCode.UNREACHABLE,
+                        tooOld ? ErrorCode.FAILED : ErrorCode.UNREACHABLE,
                         "cannot read the " + topic + " of " + (named == null ? "any node" : named),
-                        replies.stream()
-                                .map(reply -> new Failure.Endpoint(reply.node, reply.cause()))
+                        missing.entrySet().stream()
+                                .map(node -> new Failure.Endpoint(node.getKey(), node.getValue()))
                                 .toList())
                 .withNext(
-                        old
+                        tooOld
                                 ? Step.of("upgrade raftd, or see what the nodes have recorded:")
                                         .command("events")
-                                : GeneralSteps.CHECK_ENDPOINTS);
+                                : Step.run("doctor"));
     }
 
     @Override
     public void close() {
-        client.close();
+        probe.close();
     }
 }

@@ -4,6 +4,8 @@ import io.raftd.protocol.wire.Diagnostics;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;
+import io.raftd.text.InvalidInputException;
+import io.raftd.units.Quantities;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNode) {
     private static final String DEFAULT = " (default)";
+
+    private static final List<Function<String, Object>> QUANTITIES =
+            List.of(Quantities::duration, Quantities::bytes);
 
     /**
      * A setting on one node.
@@ -98,7 +104,25 @@ record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNo
     }
 
     boolean differs() {
-        return byNode.values().stream().map(Value::text).distinct().count() > 1;
+        boolean asTyped = byNode.values().stream().anyMatch(value -> value.source == null);
+        return byNode.values().stream()
+                        .map(value ->
+                                asTyped && value.text != null ? amount(value.text) : value.text)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Returns what a duration or a size means, so that 2000ms equals 2s. Other texts stay. */
+    private static Object amount(String text) {
+        for (Function<String, Object> parser : QUANTITIES) {
+            try {
+                return parser.apply(text);
+            } catch (InvalidInputException ofAnotherKind) {
+                continue;
+            }
+        }
+        return text;
     }
 
     boolean hasValue() {

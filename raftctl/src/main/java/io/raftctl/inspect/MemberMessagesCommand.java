@@ -114,6 +114,9 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
         long wantedFromMs = shown.size() < limit
                 ? span.from()
                 : shown.isEmpty() ? Long.MAX_VALUE : shown.get(0).timeMs();
+        batch.restarted()
+                .forEach(id -> globals()
+                        .warn(id + " has restarted; its last messages before that may be missing"));
         batch.droppedUntilMs().forEach((id, untilMs) -> {
             if (untilMs >= wantedFromMs) {
                 globals()

@@ -13,14 +13,8 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.view.NodeItem;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Sighting;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.Status;
-import io.raftd.text.Phrases;
-import io.raftd.text.Step;
 
 import java.time.Duration;
 import java.util.List;
@@ -60,15 +54,14 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
-            List<Sighting> sightings = probe.statuses(timeout);
-            NodeView node = find(probe.answered(sightings));
-            DashboardState state = DashboardState.EMPTY.with(poll(probe, sightings, node));
+            FoundNodes found = FoundNodes.poll(probe, timeout, name);
+            NodeView node = found.find(name);
+            DashboardState state = DashboardState.EMPTY.with(poll(probe, found, node));
             for (int polls = 1; polls < POLLS && node.isReachable(); polls++) {
                 globals().pause(PAUSE);
-                sightings = sightings.stream()
-                        .map(old -> refreshed(probe, old, node))
-                        .toList();
-                state = state.with(poll(probe, sightings, node));
+                found = FoundNodes.of(
+                        probe, found.sightings().stream().map(probe::askAgain).toList());
+                state = state.with(poll(probe, found, node));
             }
             NodeState shown = state.nodes().stream()
                     .filter(each -> each.key().equals(NodeState.key(node)))
@@ -82,47 +75,22 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Returns the named member, or else a node that is not a member, such as one that waits. */
-    private NodeView find(ClusterView view) {
-        String plain = name.contains(":") ? Endpoint.parse(name).toString() : name;
-        NodeView member = view.member(plain);
-        if (member != null) {
-            return member;
-        }
-        return view.nodes().stream()
-                .filter(node -> node.name().equals(plain) || node.address().equals(plain))
-                .findFirst()
-                .orElseThrow(() -> new Failure(ErrorCode.NOT_FOUND, "no node '" + name + "'")
-                        .withNext(Step.of("give the id "
-                                + Phrases.or(view.nodes().stream()
-                                        .map(NodeView::name)
-                                        .sorted()
-                                        .toList()))));
-    }
-
-    /** Asks only the shown node again, so that another node that hangs is awaited just once. */
-    private static Sighting refreshed(ClusterProbe probe, Sighting old, NodeView node) {
-        Status status = node.status();
-        return status != null
-                        && old.status() != null
-                        && old.status().getDisk().equals(status.getDisk())
-                ? probe.ask(old.address()).with(old.contact())
-                : old;
-    }
-
-    private Poll poll(ClusterProbe probe, List<Sighting> sightings, NodeView node) {
+    private Poll poll(ClusterProbe probe, FoundNodes found, NodeView node) {
         Poll poll = Poll.of(
                 probe.client().cluster(),
                 globals().machine().currentTimeMillis(),
-                sightings,
+                found.sightings(),
                 List.of(),
                 Map.of(),
                 null,
                 TrialRead.NO_PROBLEM);
-        if (!node.isReachable()) {
+        boolean answers = found.view().nodes().stream()
+                .anyMatch(
+                        now -> now.isReachable() && NodeState.key(now).equals(NodeState.key(node)));
+        if (!answers) {
             return poll;
         }
-        Outcome activity = probe.client().ask(node.address(), NodeActivity.request(false));
+        Outcome activity = probe.client().ask(found.addressOf(node), NodeActivity.request(false));
         Failure.checkInterrupted();
         return activity.ok()
                 ? poll.with(

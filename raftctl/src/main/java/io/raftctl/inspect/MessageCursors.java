@@ -24,8 +24,10 @@ final class MessageCursors {
      *
      * @param messages the new messages of all nodes, oldest first
      * @param droppedUntilMs for each node that has dropped unread messages, the time of the newest
+     * @param restarted the nodes whose former process may have written more than was read
      */
-    record Batch(List<NodeMessage> messages, Map<String, Long> droppedUntilMs) {}
+    record Batch(
+            List<NodeMessage> messages, Map<String, Long> droppedUntilMs, List<String> restarted) {}
 
     /** A message, and the time by which it is sorted. */
     private record Placed(long timeMs, NodeMessage message) {}
@@ -47,9 +49,13 @@ final class MessageCursors {
     Batch take(Map<String, Response> responses) {
         List<Placed> found = new ArrayList<>();
         Map<String, Long> dropped = new TreeMap<>();
+        List<String> restarted = new ArrayList<>();
         responses.forEach((node, response) -> {
             MessagesPage page = response.getMessages();
-            positions.put(node, page.getNext());
+            MessagesRead.After before = positions.put(node, page.getNext());
+            if (before != null && before.getProcess() != page.getNext().getProcess()) {
+                restarted.add(node);
+            }
             if (page.getDroppedUntilMs() != 0) {
                 dropped.put(node, page.getDroppedUntilMs());
             }
@@ -62,6 +68,6 @@ final class MessageCursors {
             }
         });
         found.sort(Comparator.comparingLong(Placed::timeMs));
-        return new Batch(found.stream().map(Placed::message).toList(), dropped);
+        return new Batch(found.stream().map(Placed::message).toList(), dropped, restarted);
     }
 }

@@ -98,6 +98,7 @@ class FromAfarIT {
             node.kill();
             node.start();
             awaitLines(out, "ready, listening", 2);
+            assertThat(temp.resolve("err")).content().contains("n1 has restarted");
         } finally {
             Subprocess.kill(follower);
         }

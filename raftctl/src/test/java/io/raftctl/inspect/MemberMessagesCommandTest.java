@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogMessage;
 import io.raftd.protocol.wire.MessagesPage;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+import io.raftd.testing.FreePorts;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +106,24 @@ class MemberMessagesCommandTest {
                         + "\"level\":\"info\",\"part\":\"Part\",\"message\":\"text\","
                         + "\"stackTrace\":null}");
         assertThat(json.get("missingNodes")).hasToString("[\"n2\",\"n3\"]");
+    }
+
+    @Test
+    void memberAndItsWaitingNamesakeAreToldApart() {
+        FakeNode namesake = cluster.wipe(cluster.start("n3"));
+        cluster.on(Request.OpCase.MESSAGES_READ, (node, request, body) -> {
+            Response.Builder response = Response.newBuilder();
+            response.getMessagesBuilder().addMessagesBuilder().setText("at " + node.address());
+            return Answer.of(response);
+        });
+        String endpoints = " -e " + namesake.address() + "," + cluster.endpoints() + ",127.0.0.1:"
+                + FreePorts.one();
+        Cli.Result all = run(endpoints.strip());
+        assertThat(all.out())
+                .hasLineCount(4)
+                .containsPattern("n3/\\w{8} .* at " + namesake.address());
+        assertThat(all.err()).as("an endpoint that is no member is not missed").isEmpty();
+        assertThat(run("n3" + endpoints).out()).endsWith("at " + cluster.node(3).address() + "\n");
     }
 
     @Test

@@ -26,7 +26,7 @@ class MemberSettingsCommandTest {
         if (id.equals("n3")) {
             return report.addSettings("id = n3")
                     .addSettings("heartbeat = 100ms (default)")
-                    .addSettings("keep-log = 24h (default)");
+                    .addSettings("keep-log = 1d");
         }
         return report.addEffective(setting("id", id).setSource(Source.FLAG))
                 .addEffective(setting("heartbeat", "3s")
@@ -63,9 +63,9 @@ class MemberSettingsCommandTest {
                 id       n1 (flag)  n2 (flag)  n3 (set)
 
                 These are the same:
-                SETTING   FROM     VALUE
-                insecure  default  false
-                keep-log  default  24h
+                SETTING   FROM          VALUE
+                insecure  default       false
+                keep-log  default, set  24h
                 """);
     }
 
