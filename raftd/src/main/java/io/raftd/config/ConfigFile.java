@@ -1,10 +1,10 @@
 package io.raftd.config;
 
 import io.raftd.config.SettingValues.Given;
+import io.raftd.config.SettingValues.Source;
 import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
-import io.raftd.protocol.wire.SettingInfo.Source;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.CertificateRule;
 import io.raftd.text.InvalidInputException;

@@ -38,8 +38,8 @@ public record EffectiveSettings(
             addValue(info, setting);
             SettingValues.Given given = values.given(setting);
             if (given != null) {
-                info.setSource(given.source())
-                        .setPlace(given.source() == Source.FLAG ? "" : given.place());
+                Source source = Source.valueOf(given.source().name());
+                info.setSource(source).setPlace(source == Source.FLAG ? "" : given.place());
             }
             all.add(info.build());
         }
@@ -71,10 +71,9 @@ public record EffectiveSettings(
     /** Returns a setting's value, or null. Some values depend on more than what was typed. */
     private @Nullable String text(Setting setting) {
         return switch (setting) {
-            case ADVERTISE -> config.addresses().advertise().toString();
             case DATA -> config.data().toAbsolutePath().toString();
             case HEARTBEAT -> config.timing().heartbeat().toMillis() + "ms";
-            case MAX_STATE -> (config.limits().state().maxBytes() >> 20) + "MiB";
+            case MAX_STATE -> config.limits().state().maxBytes() + "B";
             case LOG_FILE -> Objects.toString(logFile, null);
             default -> values.text(setting);
         };

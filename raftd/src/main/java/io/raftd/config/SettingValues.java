@@ -1,6 +1,5 @@
 package io.raftd.config;
 
-import io.raftd.protocol.wire.SettingInfo.Source;
 import io.raftd.security.AccessPolicy;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
@@ -33,6 +32,16 @@ public final class SettingValues {
     private final List<Advice> warnings = new ArrayList<>();
     private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
     private BackupTable backup = BackupTable.NONE;
+
+    /**
+     * Where a value can be given. The protocol has such a type too, but loading protobuf this early
+     * would slow every verb down, and fail in a directory whose name the JVM cannot encode.
+     */
+    enum Source {
+        FLAG,
+        ENVIRONMENT,
+        FILE
+    }
 
     /**
      * A value, and where it came from.

@@ -176,7 +176,8 @@ final class ServerFixture {
                 services::status,
                 pools,
                 List.of(),
-                "");
+                "ext4");
+        report.setZone("east");
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !stopped && inputs.add(input),
                 report,
