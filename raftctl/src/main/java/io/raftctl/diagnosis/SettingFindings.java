@@ -3,6 +3,7 @@ package io.raftctl.diagnosis;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;
 import io.raftd.protocol.wire.Status;
@@ -77,22 +78,28 @@ public final class SettingFindings {
     /**
      * Returns a finding for each node that waits too briefly for the heartbeats of another. Such a
      * node keeps losing a sound leader. The other node need not lead now, because it may later.
+     * Only a learner never does.
      */
     public static List<Finding> timerConflicts(List<Status> nodes) {
         Map<String, Timers> all = new TreeMap<>();
+        Map<String, Timers> mayLead = new TreeMap<>();
         for (Status node : nodes) {
             Timers timers = Timers.reportedIn(node);
             if (timers != null) {
                 all.put(node.getNode(), timers);
+                if (!NodeRole.LEARNER.is(node.getRole())) {
+                    mayLead.put(node.getNode(), timers);
+                }
             }
         }
-        Timers slowest = all.values().stream()
+        Timers slowest = mayLead.values().stream()
                 .max(Comparator.comparingLong(Timers::heartbeatMs))
                 .orElse(null);
         if (slowest == null) {
             return List.of();
         }
-        List<String> senders = idsOf(all, timers -> timers.heartbeatMs() == slowest.heartbeatMs());
+        List<String> senders =
+                idsOf(mayLead, timers -> timers.heartbeatMs() == slowest.heartbeatMs());
         List<String> impatient = idsOf(all, slowest::isTooSlowFor);
         List<Finding> findings = new ArrayList<>();
         all.forEach((node, own) -> {

@@ -59,9 +59,15 @@ final class ZoneCheck implements DoctorCheck {
             ClusterView view, Zones<NodeView> zones, List<String> fatal) {
         List<NodeView> crowd = zones.votersIn(fatal.get(0));
         int voters = zones.voters().current().size();
-        List<Step> steps = new ArrayList<>(List.of(change(view, zones, crowd)));
+        boolean allAnswer = zones.voters().current().stream().allMatch(NodeView::isReachable);
+        List<Step> steps = new ArrayList<>(
+                List.of(
+                        allAnswer
+                                ? change(view, zones, crowd)
+                                : Step.note(
+                                        "Which change helps depends on the zones of the voters that are down.")));
         int left = voters % 2 == 0 ? crowd.size() : crowd.size() - 1;
-        if (left > voters / 2) {
+        if (allAnswer && left > voters / 2) {
             steps.add(Step.note("One change is not enough, so ask the doctor again afterwards."));
         }
         return Finding.of(

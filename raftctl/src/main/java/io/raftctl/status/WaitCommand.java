@@ -47,7 +47,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "Conditions:",
                 "  leader           a leader is up and confirmed by a quorum",
                 "  healthy          raftctl health finds no problem, apart from warnings",
-                "                   about disk space, memory, TLS or backups",
+                "                   about disk space, memory, TLS, timers or backups",
                 "  voter=ID         the node is a voter",
                 "  member-count=N   the cluster has exactly N members, including learners",
                 "  applied=N        the leader has applied index N (see --node and --all)",

@@ -57,6 +57,15 @@ class SettingChecksTest {
                 .containsOnly("next: restart n3 with --heartbeat 100ms");
     }
 
+    @Test
+    void heartbeatOfALearnerHarmsNobody() {
+        FactsFixture fixture = new FactsFixture()
+                .learner("n4")
+                .all(status -> FakeSettings.timers(status, 100, 1000))
+                .node("n4", status -> FakeSettings.timers(status, 3000, 10_000));
+        assertThat(fixture.codes()).containsOnly(FindingCode.SETTINGS_DIFFER);
+    }
+
     /** First all nodes get the longer timeout, and then the longer heartbeat. */
     @Test
     void rollingChangeOfTheTimersGivesOnlyNotes() {

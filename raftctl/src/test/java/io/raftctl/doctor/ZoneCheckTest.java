@@ -51,6 +51,13 @@ class ZoneCheckTest {
     }
 
     @Test
+    void proposesNoChangeWhileAVoterIsDown() {
+        FactsFixture fixture =
+                layout("aab").learner("n4").node("n4", s -> s.setZone("b")).silent("n3");
+        assertThat(advice(fixture)).singleElement().asString().contains("voters that are down");
+    }
+
+    @Test
     void leavesAVoterThatIsDownToOtherChecks() {
         FactsFixture fixture = layout("aabbc");
         assertThat(fixture.codes()).isEmpty();
