@@ -1,5 +1,7 @@
 package io.raftd.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,12 +13,30 @@ import org.jspecify.annotations.Nullable;
  * are fine for a test.
  */
 public final class FileSystemRisk {
+    private static final Path MOUNTS = Path.of("/proc/self/mounts");
+
     private FileSystemRisk() {}
 
-    /** Returns the type of the file system that holds a directory, or "" if that is unknown. */
+    /**
+     * Returns the type of the file system that holds a directory, or "" if that is unknown. Of
+     * several mounts at one place, the latest hides the others, as NFS hides its automounter.
+     * {@link Files#getFileStore} would name the earliest.
+     */
     public static String typeOf(Path directory) {
         try {
-            return Files.getFileStore(directory).type();
+            String real = directory.toRealPath() + "/";
+            String type = "";
+            int longest = 0;
+            for (String line :
+                    new String(Files.readAllBytes(MOUNTS), UTF_8).lines().toList()) {
+                String[] fields = line.split(" ", -1);
+                String place = fields[1].replace("\\040", " ").replaceFirst("/?$", "/");
+                if (real.startsWith(place) && place.length() >= longest) {
+                    longest = place.length();
+                    type = fields[2];
+                }
+            }
+            return type;
         } catch (IOException noMountTable) {
             return "";
         }

@@ -18,9 +18,10 @@ class FileSystemIT extends ScriptedNode {
     void checkStartAndDoctorWarnAndSucceed(String type, String options, String loss)
             throws IOException {
         TestHost.needsMounts();
-        String mounted = "mkdir -p volume low up w; unshare --mount sh -ec 'mount -t %s -o %s none"
-                        .formatted(type, options)
-                + " volume; " + node.replace("--data n1", "--data volume/n1");
+        String mounted =
+                "mkdir -p volume low up w; unshare --mount sh -ec 'mount --bind low volume;"
+                        + " mount -t %s -o %s none".formatted(type, options)
+                        + " volume; " + node.replace("--data n1", "--data volume/n1");
         String warning = "the data of n1 is on " + type;
 
         Ended check = succeed(mounted + " check'");
