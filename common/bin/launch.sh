@@ -252,7 +252,7 @@ start_heap_small() {
 raftd_collector=$collector
 fit_collector_to_heap() {
     heap_in_mib || return 0
-    case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
+    case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '* | *'UseG1GC '*) return 0 ;; esac
     [ "$mib" -ge 1024 ] || return 0
     raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=8m -XX:G1PeriodicGCInterval=300000"
     generations="-XX:MaxNewSize=48m -XX:GCTimeRatio=1"

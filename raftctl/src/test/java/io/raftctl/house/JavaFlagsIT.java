@@ -224,6 +224,7 @@ class JavaFlagsIT {
         "-XX:MaxRAM=2g -XX:MaxRAMPercentage=62.5, G1, -Xms512m",
         "-XX:MaxRAM=512m -XX:MaxRAMPercentage=75, Serial, -Xms384m",
         "-XX:MaxRAM=8g, G1, -Xms512m",
+        "-XX:MaxRAM=8g -XX:-UseG1GC, Serial, -Xms512m",
         "-XX:MaxRAM=1g -Xms1g, G1, -Xms1g",
         "-XX:MaxRAM=24g -XX:MaxRAMPercentage=75 -Xmx256m, Serial, -Xms256m",
         "-XX:MaxRAM=24g -XX:MaxRAMPercentage=75 -XX:+UseParallelGC, Parallel, -Xms512m"
@@ -238,7 +239,7 @@ class JavaFlagsIT {
                         + STRICT.formatted("unknown"));
         checkout.with("RAFTD_JAVA_OPTS", options + " -agentlib:only-for-the-node");
         assertThat(flags(DAEMON))
-                .filteredOn(flag -> flag.endsWith("GC") || flag.startsWith("-Xms"))
+                .filteredOn(flag -> flag.matches("-XX:\\+.*GC|-Xms.*"))
                 .containsExactlyInAnyOrder("-XX:+Use" + collector + "GC", initial);
     }
 
