@@ -132,9 +132,11 @@ public record LogEntry(
     }
 
     private static Content content(Proposal p) {
+        // The leader's own checks for expiry have no caller. A client's only starts the history.
+        boolean startsHistory = p.command() instanceof MvccCommand.Expire && p.caller().length > 0;
         return new Content(
                 p.command().accept(CommandSummary.BRIEF),
-                p.command().accept(CommandSummary.WITH_KEYS),
+                startsHistory ? "start the history" : p.command().accept(CommandSummary.WITH_KEYS),
                 new Write(
                         p.caller().length == 0
                                 ? null
