@@ -1,9 +1,13 @@
 package io.raftctl.cli;
 
 import io.raftctl.output.Text;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;
 import io.raftd.protocol.wire.Status;
+
+import java.util.List;
 
 /** Puts the settings that members compare into a made-up status. */
 public final class FakeSettings {
@@ -18,6 +22,16 @@ public final class FakeSettings {
         status.clearSharedSettings()
                 .addSharedSettings(timer("election-timeout", electionTimeoutMs))
                 .addSharedSettings(timer("heartbeat", heartbeatMs));
+    }
+
+    /** Gives these nodes a heartbeat of 3 s and a timeout of 10 s, and the others the defaults. */
+    public static void slowDown(FakeCluster cluster, String... ids) {
+        cluster.on(Request.OpCase.STATUS, (node, request, body) -> {
+            boolean slow = List.of(ids).contains(node.id());
+            Status.Builder status = node.status();
+            timers(status, slow ? 3000 : 100, slow ? 10_000 : 1000);
+            return FakeNode.Answer.of(Response.newBuilder().setStatus(status));
+        });
     }
 
     private static SettingInfo.Builder timer(String name, long ms) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
+import io.raftctl.cli.FakeSettings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
@@ -44,6 +45,14 @@ class FindingsTest {
 
     @Test
     void doesNotAdviseStartingANodeThatStillAnswersTheLeader() {
+        assertThat(new Findings(view(n1, n2)).causes().get(0).meaning())
+                .startsWith("It still answers the leader.");
+    }
+
+    @Test
+    void nodeStillAnswersTheLeaderBetweenTwoLongHeartbeats() {
+        FakeSettings.timers(n1, 3000, 10_000);
+        n1.getPeersBuilderList().forEach(peer -> peer.setLastContactMs(2900));
         assertThat(new Findings(view(n1, n2)).causes().get(0).meaning())
                 .startsWith("It still answers the leader.");
     }

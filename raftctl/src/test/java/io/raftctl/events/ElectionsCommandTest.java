@@ -9,6 +9,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.cli.FakeSettings;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.Request;
@@ -80,6 +81,13 @@ class ElectionsCommandTest {
                         "2023-11-14T22:13:25.005Z",
                         "n2 won term 2 in 213 ms with the votes of n2"
                                 + " and n3, after n1 was silent for 1.4 s\n");
+    }
+
+    @Test
+    void historyNamesTheTimersIfTheyExplainASilentLeader() {
+        FakeSettings.slowDown(cluster, "n1");
+        assertThat(succeed("elections", "history").err())
+                .contains("A likely cause: n2 has an --election-timeout of 1s", "3s on n1");
     }
 
     @Test

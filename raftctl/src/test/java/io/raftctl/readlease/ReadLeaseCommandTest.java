@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.cli.FakeSettings;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.Lease;
@@ -205,6 +206,12 @@ class ReadLeaseCommandTest {
         assertThat(lease("on", "--duration", "300ms").err()).isEmpty();
         assertThat(lease("on", "--duration", "20ms", "-q").err()).isEmpty();
         assertThat(lease("on", "--duration", "30ms", "-o", "json").err()).isEmpty();
+    }
+
+    @Test
+    void judgesTheLeaseByTheLeadersOwnHeartbeat() {
+        FakeSettings.slowDown(cluster, "n1", "n2", "n3");
+        assertThat(lease("on").err()).contains("heartbeats, which are 3 s apart");
     }
 
     @Test
