@@ -60,12 +60,11 @@ final class ZoneCheck implements DoctorCheck {
         List<NodeView> crowd = zones.votersIn(fatal.get(0));
         int voters = zones.voters().current().size();
         boolean allAnswer = zones.voters().current().stream().allMatch(NodeView::isReachable);
-        List<Step> steps = new ArrayList<>(
-                List.of(
-                        allAnswer
-                                ? change(view, zones, crowd)
-                                : Step.note(
-                                        "Which change helps depends on the zones of the voters that are down.")));
+        List<Step> steps = new ArrayList<>();
+        steps.add(
+                allAnswer
+                        ? change(view, zones, crowd)
+                        : Step.note("Which change helps depends on the voters that are down."));
         int left = voters % 2 == 0 ? crowd.size() : crowd.size() - 1;
         if (allAnswer && left > voters / 2) {
             steps.add(Step.note("One change is not enough, so ask the doctor again afterwards."));
