@@ -119,7 +119,7 @@ record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNo
             try {
                 return parser.apply(text);
             } catch (InvalidInputException ofAnotherKind) {
-                continue;
+                // It may be of the next kind.
             }
         }
         return text;
