@@ -89,11 +89,12 @@ final class HarmCheck {
                 && truth.judges(
                         Check.HELP_DOES_NO_HARM,
                         truth.troubles().wereSteadyAt(world.events().now()))) {
-            check(requireNonNull(status.membership().configuration()), changed.configuration());
+            Configuration before = requireNonNull(status.membership().configuration());
+            check(node, before, changed.configuration());
         }
     }
 
-    private void check(Configuration before, Configuration after) {
+    private void check(SimNode leader, Configuration before, Configuration after) {
         if (before.isJoint() || cutShort.removeIf(order -> asksFor(order, before, after))) {
             return;
         }
@@ -105,8 +106,8 @@ final class HarmCheck {
                     "Help does harm: the sound %s loses its place",
                     member);
         }
-        int had = margin(before.current().voters());
-        int has = margin(after.current().voters());
+        int had = margin(leader, before.current().voters());
+        int has = margin(leader, after.current().voters());
         Violation.unless(
                 has >= had,
                 "Help does harm: the cluster survives %d failures instead of %d with %s",
@@ -116,12 +117,18 @@ final class HarmCheck {
     }
 
     /** Returns how many of the voters may fail, whichever they are, or -1 if nothing commits. */
-    private int margin(List<Member> voters) {
+    private int margin(SimNode leader, List<Member> voters) {
         List<SimNode> working = voters.stream()
-                .filter(voter -> !truth.hasFailed(voter))
+                .filter(voter -> !truth.hasFailed(voter) && !isSoughtElsewhere(voter, leader))
                 .map(truth::machine)
                 .toList();
         return margin(working, voters.size() / 2 + 1);
+    }
+
+    /** A voter that has moved stores nothing while the leader still dials its old address. */
+    private boolean isSoughtElsewhere(Member voter, SimNode leader) {
+        return !truth.machine(voter).address().equals(voter.address())
+                && leader.unreached().contains(voter);
     }
 
     /** Any node may have the longest log, so each one in a group must be able to win there. */

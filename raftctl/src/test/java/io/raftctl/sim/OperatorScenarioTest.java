@@ -47,6 +47,17 @@ class OperatorScenarioTest {
     }
 
     @Test
+    void newVoterDoesNoHarmByLackingALinkToAVoterThatNobodyReaches() {
+        HarmCheck.watch(truth);
+        troubles.moveAway(List.of(n3));
+        troubles.startEmpty(n4);
+        troubles.obstruct(n4, n3, 3);
+        world.run(2 * Troubles.GRACE);
+        succeeds("member", "add", "n4", n4.address());
+        assertThat(truth.voters()).map(truth::machine).contains(n3, n4);
+    }
+
+    @Test
     void pauseRightAfterAStartIsRecorded() {
         n3.kill();
         n3.startIfDown();
