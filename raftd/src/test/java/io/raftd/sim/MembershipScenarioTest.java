@@ -114,6 +114,18 @@ class MembershipScenarioTest {
         cluster.write();
     }
 
+    /** The leader commits its own removal, so it needs no peer's notice of that. */
+    @Case("S30")
+    @Test
+    void removedLeaderExitsAlthoughNoPeerCanTellIt() {
+        SimNode leader = cluster.leader();
+        CapturedReply<MembershipOutcome> reply = ask(leader, new Remove(name(leader)));
+        cluster.await("the removal is committed", SECOND, reply::isAnswered);
+        cluster.isolate(leader);
+        cluster.await("the removed leader exits", LONGEST_TIMEOUT, () -> !leader.isUp());
+        assertThat(leader.isOutside()).isTrue();
+    }
+
     /**
      * A leader that removes itself is still a member of the joint configuration. The leader may
      * exit only after the final configuration is committed.
