@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         showDefaultValues = true,
         description = "Measure raftd and other systems on this machine, and print the medians as"
-                + " Markdown tables. With the defaults, this takes about two hours and 20 GiB.",
+                + " Markdown tables. With the defaults, this takes up to two hours and 20 GiB.",
         footer = {
             "%nExamples:",
             "  raftctl/bench/run /var/tmp",
