@@ -21,6 +21,11 @@ class RunningNodeIT extends ScriptedNode {
     private static final String RELOAD = "raftd reload --config a.toml";
     private static final String STOP = "raftd stop --config a.toml";
 
+    /** Runs a command as another user, who may read all files but not inspect the node. */
+    private static final String AS_READER =
+            "setpriv --reuid 65534 --inh-caps +dac_override --ambient-caps +dac_override"
+                    + " --securebits +no_setuid_fixup ";
+
     /** Starts a node. The option lets {@link #nodes} find it. */
     private String start;
 
@@ -129,11 +134,11 @@ class RunningNodeIT extends ScriptedNode {
 
     @Test
     void nodeOfASharedFileIsLeftAloneFromAnotherWorkingDirectory() {
-        succeed("echo 'data = \"data\"' >shared.toml; mkdir other disk; ln -s ../disk other/data");
-        long other = startAnother("--config ../shared.toml");
+        succeed("echo 'data = \"data\"' >both.toml; mkdir other disk; ln -s ../disk other/data");
+        long other = startAnother("--config ../both.toml");
 
         for (String options : List.of("", " --id n2", " --id n2 --listen " + address)) {
-            assertThat(succeed("raftd stop --config shared.toml" + options).out())
+            assertThat(succeed("raftd stop --config both.toml" + options).out())
                     .startsWith("no node runs");
         }
         assertThat(nodes()).containsExactly(other);
@@ -168,11 +173,44 @@ class RunningNodeIT extends ScriptedNode {
     void nodeOfAnotherUserIsNotReportedAsAbsent() throws IOException {
         TestHost.needsMounts();
         succeed(start + " --config $PWD/a.toml; sed -i '/^data/s/n1/new/' a.toml");
-        String reader =
-                "setpriv --reuid 65534 --inh-caps +dac_override --ambient-caps +dac_override"
-                        + " --securebits +no_setuid_fixup ";
-        assertFails(reader + STOP, 2, "as the node's user");
-        assertThat(succeed(reader + STOP + " --listen 127.0.0.1:1").out()).startsWith("no node");
+        assertFails(AS_READER + STOP, 2, "as the node's user");
+        assertThat(succeed(AS_READER + STOP + " --listen 127.0.0.1:1").out()).startsWith("no node");
+    }
+
+    @Test
+    void nodeWhoseIdAndDataWereBothEditedIsMentioned() {
+        succeed(start + " --config a.toml; sed -i s/n1/n2/ a.toml");
+        assertOnlyMentioned(STOP);
+        assertThat(run(STATUS).out()).containsPattern(mention());
+        assertThat(run(RELOAD).err()).containsPattern(mention());
+        assertThat(succeed(STOP + " --data n2").out()).doesNotContain("if you mean");
+        assertThat(succeed("cp a.toml c.toml; raftd stop --config c.toml").out())
+                .doesNotContain("if you mean");
+    }
+
+    @Test
+    void nodeWhoseWorkingDirectoryWasRelinkedIsMentioned() {
+        succeed("mkdir v1 v2; cp a.toml v1; cp a.toml v2; ln -s v1 current");
+        succeed("(cd current; " + start + " --config a.toml); ln -sfn v2 current");
+        assertOnlyMentioned("cd current; " + STOP);
+    }
+
+    @Test
+    void nodeOfAnotherUserWithARelativeFileIsMentioned() throws IOException {
+        TestHost.needsMounts();
+        succeed(start + " --config a.toml; sed -i '/^data/s/n1/new/' a.toml");
+        assertOnlyMentioned(AS_READER + STOP);
+    }
+
+    /** Asserts that the command leaves the one node running, and tells the user about it. */
+    private void assertOnlyMentioned(String stop) {
+        assertThat(succeed(stop).out()).startsWith("no node runs").containsPattern(mention());
+    }
+
+    /** Returns a pattern, because the nodes of other tests may be named beside this one. */
+    private String mention() {
+        assertThat(nodes()).hasSize(1);
+        return "if you mean .*process " + nodes().get(0) + "\\b.* a file named a.toml";
     }
 
     @Test

@@ -45,8 +45,9 @@ public final class InitCommands {
                 return pidFile != null && Files.exists(pidFile)
                         ? new Outcome(
                                 DEAD_WITH_PID_FILE,
-                                lookup.nobody() + ", but " + pidFile + " exists")
-                        : new Outcome(NOT_RUNNING, lookup.nobody());
+                                lookup.nobody() + ", but " + pidFile + " exists"
+                                        + lookup.namesakes())
+                        : new Outcome(NOT_RUNNING, lookup.nobody() + lookup.namesakes());
             }
             String doubt = doubt(holder);
             RunState state = holder.state();
@@ -74,7 +75,7 @@ public final class InitCommands {
         try {
             DirectoryHolder holder = lookup.find();
             if (holder == null) {
-                return new Outcome(NOTHING_TO_RELOAD, lookup.nobody());
+                return new Outcome(NOTHING_TO_RELOAD, lookup.nobody() + lookup.namesakes());
             }
             String doubt = doubt(holder);
             LocalProcess process = holder.process();

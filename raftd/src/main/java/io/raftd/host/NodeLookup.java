@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -212,6 +213,34 @@ public final class NodeLookup {
         }
         Path data = DaemonConfig.data(options);
         return "no node runs on " + data + (Files.exists(data) ? "" : ", which does not exist");
+    }
+
+    /**
+     * Returns a remark to append to {@link #nobody}, or "". It names the nodes whose configuration
+     * file has the same name as the command's. One of them may be meant, although nothing proves
+     * it: its id may have been edited too, or its working directory be hidden from this user.
+     */
+    String namesakes() throws IOException {
+        Path file = invocation.config();
+        if (file == null
+                || NodeCommandLine.realFile(file) == null
+                || invocation.pid() != null
+                || invocation.flags().containsKey(Setting.DATA)) {
+            return "";
+        }
+        Path name = file.getFileName();
+        List<String> nodes = new ArrayList<>();
+        for (LocalProcess process : FileLocks.owners()) {
+            NodeCommandLine node = NodeCommandLine.of(process);
+            Path config = node == null ? null : node.config();
+            if (config != null && Objects.equals(config.getFileName(), name)) {
+                nodes.add(process.toString());
+            }
+        }
+        return nodes.isEmpty()
+                ? ""
+                : "; if you mean " + Phrases.or(nodes) + ", started with a file named " + name
+                        + ", give --data its directory";
     }
 
     /** Explains a failure to read a node's lock or process. */

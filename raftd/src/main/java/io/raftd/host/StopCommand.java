@@ -37,7 +37,7 @@ public final class StopCommand {
     public String run() {
         try {
             DirectoryHolder holder = lookup.find();
-            return holder == null ? lookup.nobody() : stop(holder);
+            return holder == null ? lookup.nobody() + lookup.namesakes() : stop(holder);
         } catch (IOException e) {
             throw ExitException.usage(lookup.unreadable(e));
         }
