@@ -40,10 +40,13 @@ final class ContainerNetwork {
 
     /**
      * Boots a fresh Debian at 10.0.0.{@code number}. The container has raftd's packages in /dist.
+     * The options go to systemd-nspawn.
      */
-    Bash boot(int number) throws IOException, InterruptedException {
-        String packages = "--bind-ro=" + BuiltPackages.directory() + ":/dist";
-        Bash machine = Bash.inside(start(number, debian(), List.of(packages, "--boot"), "systemd"));
+    Bash boot(int number, String... options) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(options));
+        arguments.add("--bind-ro=" + BuiltPackages.directory() + ":/dist");
+        arguments.add("--boot");
+        Bash machine = Bash.inside(start(number, debian(), arguments, "systemd"));
         machine.eventually("systemctl is-active multi-user.target");
         return machine;
     }

@@ -42,6 +42,19 @@ class PackagesIT {
     }
 
     @Test
+    void offlineBuildShipsNoBillOfMaterialsOfAnEarlierVersion() throws Exception {
+        String files = Bash.in(directory).run("""
+                git clone -q '%1$s/../../..' clone
+                cd clone
+                mkdir target
+                sed 's/raftd-parent@[^?]*/raftd-parent@0.0.1/' '%1$s'/*.cdx.json >target/bom.json
+                mvn -B -q --offline -Pdist -DskipChecks -DskipTraining package
+                ls raftctl/target/dist""".formatted(BuiltPackages.directory()));
+
+        assertThat(files).contains("SHA256SUMS").doesNotContain(".cdx.json");
+    }
+
+    @Test
     void lintianFindsNoError() throws Exception {
         Bash.in(BuiltPackages.directory()).run("lintian --fail-on error *.deb");
     }
@@ -182,6 +195,21 @@ class PackagesIT {
                         .lines())
                 .containsExactlyInAnyOrder(
                         "/var/lib/raftd/a b/volume/file", "/var/lib/raftd/bound/file");
+    }
+
+    @Test
+    void purgeSparesASubvolume() throws Exception {
+        Bash host = Bash.in(directory);
+        host.run("truncate -s 128M disk; mkfs.btrfs disk; mkdir btrfs; mount -o loop disk btrfs");
+        try {
+            host.run("btrfs subvolume create btrfs/copy; touch btrfs/gone btrfs/copy/file");
+            network.boot(1, "--bind=" + directory + "/btrfs:/var/lib/raftd")
+                    .run("dpkg --unpack /dist/*_all.deb; dpkg --purge raftd");
+
+            assertThat(host.run("find btrfs -type f")).isEqualTo("btrfs/copy/file");
+        } finally {
+            host.run("umount btrfs");
+        }
     }
 
     /** The earlier package has only its conffile, from which dpkg decides whether to ask. */
