@@ -43,7 +43,6 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                 "With --force, the node replaces its state with a new snapshot, whatever its lag."
                         + " That cures a node whose data differs from the others'. It keeps its log"
                         + " and its vote, but its clients wait until the snapshot has arrived.",
-                "A node that installs a snapshot deletes its older ones, also in its archive.",
                 "To put a backup file into a cluster, use 'raftctl snapshot restore'.");
         syntax.parameter("ID")
                 .about("id or address of the member")
@@ -116,7 +115,6 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                                 "The clients of " + node + " wait until it has arrived.")
                         : List.of(leader.name() + " sends its newest snapshot, if " + node
                                 + " lacks entries of it."));
-        lines.add(node + " then deletes its older snapshots, also those in its archive.");
         if (force && doubt != null) {
             lines.add(doubt);
         }

@@ -296,9 +296,8 @@ class SnapshotInstallCommandTest {
 
     @ParameterizedTest
     @CsvSource({"snapshot install n2 --force --dry-run", "snapshot install n2 --dry-run"})
-    void dryRunSaysThatOlderSnapshotsAreDeleted(String line) {
-        assertThat(cluster.cli().run(line.split(" ")).out())
-                .contains("n2 then deletes its older snapshots, also those in its archive.");
+    void dryRunNamesTheSenderAndAsksNothingOfIt(String line) {
+        assertThat(cluster.cli().run(line.split(" ")).out()).startsWith("n1 ");
         assertThat(asked).isEmpty();
     }
 }

@@ -184,8 +184,9 @@ public final class PacedSnapshots implements SnapshotStore {
     }
 
     @Override
-    public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
-        return snapshots.install(snapshot, reader);
+    public boolean install(Snapshot snapshot, StateMachine reader, boolean wasRight)
+            throws IOException {
+        return snapshots.install(snapshot, reader, wasRight);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.ForcedInstall;
 import io.raftd.raft.model.Entry;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -34,6 +35,7 @@ final class AppliedState {
     private @Nullable Entry last;
     private long digest;
     private long digestIndex;
+    private long digestBeforeBarrier;
 
     /** Wraps a state machine that has applied all entries up to index {@code applied}. */
     AppliedState(StateMachine machine, long applied) {
@@ -75,6 +77,11 @@ final class AppliedState {
     /** Returns the digest as of {@link #applied}, or 0 if the state is not that after an entry. */
     long appliedDigest() {
         return applied == 0 || withinEntry || loading ? 0 : machine.digest();
+    }
+
+    /** Returns the digest from just before the last barrier of a {@link ForcedInstall}. */
+    long digestBeforeBarrier() {
+        return digestBeforeBarrier;
     }
 
     Checkpoint checkpoint() {
@@ -120,6 +127,9 @@ final class AppliedState {
             if (e.index() != applied + 1) {
                 throw new IllegalStateException("cannot apply entry " + e
                         + ", because the last applied index is " + applied);
+            }
+            if (!withinEntry && ForcedInstall.isBarrier(e)) {
+                digestBeforeBarrier = machine.digest();
             }
             long before = quota.left();
             Result result = machine.apply(e, quota);

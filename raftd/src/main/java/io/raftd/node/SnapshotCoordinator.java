@@ -13,6 +13,7 @@ import io.raftd.node.port.SnapshotPart;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Worker;
+import io.raftd.raft.ForcedInstall;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
@@ -195,6 +196,9 @@ final class SnapshotCoordinator {
     void applied(Entry e) {
         entries++;
         bytes += e.length();
+        if (ForcedInstall.isBarrier(e)) {
+            raft.barrierApplied(e.index(), machine.digestBeforeBarrier());
+        }
         if (postponed) {
             captureIfDue();
         }
@@ -279,7 +283,7 @@ final class SnapshotCoordinator {
             // The load rearranges the history's files. The leader sends the chunk again.
             raft.staged(-1);
         } else if (ready.chunk() != null) {
-            receiver.stage(ready.chunk(), machine.state(), () -> turnAt);
+            receiver.stage(ready.chunk(), machine, () -> turnAt);
         }
         retention.keepOnly(needed(now), now);
         captureIfDue();

@@ -97,7 +97,7 @@ final class SnapshotReceiver {
         raft.staged(-1);
     }
 
-    void stage(Ready.Chunk chunk, StateMachine reader, LongSupplier clock) {
+    void stage(Ready.Chunk chunk, AppliedState own, LongSupplier clock) {
         Snapshot snapshot = chunk.snapshot();
         if (snapshot.equals(tooLarge)) {
             failed(requireNonNull(failures).problem, clock.getAsLong());
@@ -109,8 +109,10 @@ final class SnapshotReceiver {
                         ? incoming
                         : null;
         long historyBytes = sofar == null ? 0 : Math.max(0, sofar.bytes - snapshot.bytes());
+        StateMachine reader = own.state();
+        boolean wasRight = chunk.priorDigest() != 0 && chunk.priorDigest() == own.appliedDigest();
         worker.run(
-                () -> receive(chunk, historyBytes, reader),
+                () -> receive(chunk, historyBytes, reader, wasRight),
                 staged -> {
                     if (staged.stored) {
                         incoming = null;
@@ -133,7 +135,8 @@ final class SnapshotReceiver {
                 });
     }
 
-    private Staged receive(Ready.Chunk chunk, long historyBytes, StateMachine reader)
+    private Staged receive(
+            Ready.Chunk chunk, long historyBytes, StateMachine reader, boolean wasRight)
             throws IOException {
         Snapshot snapshot = chunk.snapshot();
         long received = snapshots.staged(snapshot);
@@ -153,7 +156,7 @@ final class SnapshotReceiver {
             return new Staged(chunk.offset() + chunk.bytes().length, false);
         }
         try {
-            return new Staged(0, snapshots.install(snapshot, reader));
+            return new Staged(0, snapshots.install(snapshot, reader, wasRight));
         } catch (StateTooLarge e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -63,6 +63,6 @@ final class ChunkQueue {
     }
 
     private void stage(InstallSnapshot m) {
-        raft.outbox().stage(new Ready.Chunk(m.snapshot(), m.offset(), m.bytes()));
+        raft.outbox().stage(new Ready.Chunk(m.snapshot(), m.offset(), m.bytes(), m.priorDigest()));
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Snapshot;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,17 @@ import org.jspecify.annotations.Nullable;
  * the barrier, and sends it like any other.
  *
  * @param barrier the index of the barrier entry
+ * @param priorDigest the digest of the leader's state just before the barrier, or 0 until the
+ *     leader gets there. The peer is held at the same entry, so it learns from this digest whether
+ *     its own state was right.
  * @param deadline when the demand lapses unless the operator repeats it, in ns
  * @param installed the snapshot that the peer has installed, or null until then
  */
 public record ForcedInstall(
-        long barrier, long deadline, @Nullable Snapshot installed) {
+        long barrier,
+        long priorDigest,
+        long deadline,
+        @Nullable Snapshot installed) {
     /** For how long a demand holds a peer back without being repeated, in ns. */
     public static final long DURATION = 10_000_000_000L;
 
@@ -28,7 +35,7 @@ public record ForcedInstall(
         return new byte[] {0};
     }
 
-    public static boolean isBarrier(Entry noop) {
-        return Arrays.equals(noop.payload(), barrierPayload());
+    public static boolean isBarrier(Entry entry) {
+        return entry.type() == EntryType.NOOP && Arrays.equals(entry.payload(), barrierPayload());
     }
 }

@@ -1,6 +1,5 @@
 package io.raftd.raft;
 
-import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Snapshot;
 
 /**
@@ -10,8 +9,7 @@ import io.raftd.raft.model.Snapshot;
  *
  * <p>Each message says how far the leader has sent, and the answer repeats that. If the offset is
  * lower, chunks were lost. The leader then goes back, and probes with single chunks until the peer
- * has all that was sent. A peer of feature level 3 or lower repeats nothing and can queue no chunk,
- * so it always gets single ones.
+ * has all that was sent.
  */
 final class Installation {
     private final Snapshot snapshot;
@@ -63,7 +61,7 @@ final class Installation {
     /** Records the peer's answer to the message that had sent {@code sent} bytes. */
     void reached(long bytes, long sent) {
         moved = true;
-        if (sent == Message.NOT_COUNTED || bytes < sent && (!probing || sent <= next)) {
+        if (bytes < sent && (!probing || sent <= next)) {
             offset = bytes;
             next = bytes;
             probing = true;

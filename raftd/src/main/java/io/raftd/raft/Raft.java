@@ -355,6 +355,13 @@ public final class Raft {
         return l.transfers().force(peer, barrier);
     }
 
+    /** Reports the {@link ForcedInstall#priorDigest} of the barrier at this index. */
+    public void barrierApplied(long index, long priorDigest) {
+        if (role instanceof Leader l) {
+            l.transfers().barrierApplied(index, priorDigest);
+        }
+    }
+
     /** Returns the index that the next snapshot must include for a forced install, or 0. */
     public long snapshotOwed() {
         return role instanceof Leader l ? l.transfers().owed() : 0;

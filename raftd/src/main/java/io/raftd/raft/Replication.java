@@ -193,9 +193,7 @@ final class Replication {
         if (m.snapshot().index() <= raft.commit()) {
             f.verified = Math.max(f.verified, m.snapshot().index());
             f.owesReply = true;
-            if (m.sent() != Message.NOT_COUNTED) {
-                chunks.answer(m, m.sent(), true);
-            }
+            chunks.answer(m, m.sent(), true);
         } else if (raft.outbox().isHardStateDurable()) {
             chunks.add(m);
         }

@@ -1,5 +1,7 @@
 package io.raftd.raft;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Message;
@@ -85,12 +87,22 @@ final class SnapshotTransfers {
         }
         long deadline = raft.now() + ForcedInstall.DURATION;
         if (last != null && installed == null) {
-            p.force(new ForcedInstall(last.barrier(), deadline, null));
+            p.force(new ForcedInstall(last.barrier(), last.priorDigest(), deadline, null));
         } else {
-            p.force(new ForcedInstall(raft.log().lastIndex() + 1, deadline, null));
+            p.force(new ForcedInstall(raft.log().lastIndex() + 1, 0, deadline, null));
             raft.append(leader, EntryType.NOOP, ForcedInstall.barrierPayload());
         }
         return p.forced();
+    }
+
+    /** See {@link Raft#barrierApplied}. */
+    void barrierApplied(long barrier, long priorDigest) {
+        for (Progress p : peers.values()) {
+            ForcedInstall forced = p.forced();
+            if (forced != null && p.barrier() == barrier) {
+                p.force(new ForcedInstall(barrier, priorDigest, forced.deadline(), null));
+            }
+        }
     }
 
     /** See {@link Raft#snapshotOwed}. */
@@ -178,9 +190,18 @@ final class SnapshotTransfers {
     }
 
     private void send(ReplicaId peer, Snapshot snapshot, long offset, byte[] bytes, long sent) {
+        ForcedInstall forced = requireNonNull(peers.get(peer)).forced();
+        long priorDigest = forced == null ? 0 : forced.priorDigest();
         raft.outbox()
                 .send(new Message.InstallSnapshot(
-                        raft.self(), peer, raft.term(), snapshot, offset, bytes, sent));
+                        raft.self(),
+                        peer,
+                        raft.term(),
+                        snapshot,
+                        offset,
+                        bytes,
+                        sent,
+                        priorDigest));
     }
 
     /**
@@ -204,7 +225,7 @@ final class SnapshotTransfers {
             p.transferred(i.offset());
             readNext(m.from(), i);
         } else if (isForced(p)) {
-            p.force(new ForcedInstall(p.barrier(), raft.now(), i.snapshot()));
+            p.force(new ForcedInstall(p.barrier(), 0, raft.now(), i.snapshot()));
             p.install(null);
             report(m.from(), i.snapshot());
         }

@@ -230,10 +230,10 @@ final class MessageCodec {
 
         @Override
         public PeerMessage.Builder installSnapshot(Message.InstallSnapshot m) {
-            InstallSnapshot.Builder wire = SnapshotCodec.encode(m.snapshot()).setOffset(m.offset());
-            if (m.sent() != Message.NOT_COUNTED) {
-                wire.setSent(m.sent());
-            }
+            InstallSnapshot.Builder wire = SnapshotCodec.encode(m.snapshot())
+                    .setOffset(m.offset())
+                    .setSent(m.sent())
+                    .setPriorDigest(m.priorDigest());
             return PeerMessage.newBuilder().setInstallSnapshot(wire);
         }
 
@@ -243,10 +243,8 @@ final class MessageCodec {
                     .setIndex(m.index())
                     .setSnapshotTerm(m.snapshotTerm())
                     .setOffset(m.offset())
+                    .setSent(m.sent())
                     .setComplete(m.complete());
-            if (m.sent() != Message.NOT_COUNTED) {
-                wire.setSent(m.sent());
-            }
             return PeerMessage.newBuilder().setInstallReply(wire);
         }
 
@@ -422,15 +420,16 @@ final class MessageCodec {
                 throw new IllegalArgumentException(
                         "the term of " + snapshot + " exceeds the message's term " + term);
             }
-            long sent = m.hasSent() ? number("sent", m.getSent()) : Message.NOT_COUNTED;
-            return new Message.InstallSnapshot(from, to, term, snapshot, offset, body, sent);
+            long sent = number("sent", m.getSent());
+            return new Message.InstallSnapshot(
+                    from, to, term, snapshot, offset, body, sent, m.getPriorDigest());
         }
 
         private Message installReply(InstallReply m) {
             long index = number("index", m.getIndex());
             long snapshotTerm = number("snapshot term", m.getSnapshotTerm());
             long offset = number("offset", m.getOffset());
-            long sent = m.hasSent() ? number("sent", m.getSent()) : Message.NOT_COUNTED;
+            long sent = number("sent", m.getSent());
             return new Message.InstallReply(
                     from, to, term, index, snapshotTerm, offset, sent, m.getComplete());
         }

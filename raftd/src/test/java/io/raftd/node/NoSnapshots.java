@@ -72,7 +72,8 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
-    public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
+    public boolean install(Snapshot snapshot, StateMachine reader, boolean wasRight)
+            throws IOException {
         throw none();
     }
 

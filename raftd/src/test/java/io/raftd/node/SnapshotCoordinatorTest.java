@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how node n1 of a three-node cluster takes, sends and receives snapshots. Each test controls
@@ -72,6 +74,7 @@ class SnapshotCoordinatorTest {
         int deletions;
         boolean failing;
         boolean damaged;
+        boolean keptArchive;
 
         /** The number of bytes to report as received, or null for the whole snapshot. */
         @Nullable
@@ -127,8 +130,10 @@ class SnapshotCoordinatorTest {
         }
 
         @Override
-        public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
+        public boolean install(Snapshot snapshot, StateMachine reader, boolean wasRight)
+                throws IOException {
             mayFail();
+            keptArchive = wasRight;
             return true;
         }
 
@@ -311,10 +316,14 @@ class SnapshotCoordinatorTest {
 
     /** Sends a snapshot from n2 to n1. Runs the background job, but does not deliver its result. */
     private void receive(Snapshot snapshot) {
+        receive(snapshot, 0);
+    }
+
+    private void receive(Snapshot snapshot, long priorDigest) {
         n1.step(append(second(), 1));
         turns();
         persist();
-        n1.step(new Message.InstallSnapshot(N2, N1, 1, snapshot, 0, new byte[10]));
+        n1.step(new Message.InstallSnapshot(N2, N1, 1, snapshot, 0, new byte[10], 0, priorDigest));
         turns();
         ports.runJobs();
     }
@@ -337,6 +346,14 @@ class SnapshotCoordinatorTest {
         receive(coming);
         ports.deliverResults();
         assertThat(coordinator.status().incoming()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false", "0, false"})
+    void keepsArchiveOnlyIfTheLeaderHadTheSameState(long leadersDigest, boolean kept) {
+        receive(snapshotAt(second()), leadersDigest);
+        assertThat(machine.appliedDigest()).isEqualTo(1);
+        assertThat(snapshots.keptArchive).isEqualTo(kept);
     }
 
     @Test
@@ -428,7 +445,7 @@ class SnapshotCoordinatorTest {
 
     /** Makes n3 ask for the snapshot's bytes from {@code offset} on. */
     private void asksFrom(long offset) {
-        n1.step(new Message.InstallReply(N3, N1, 1, 2, 1, offset));
+        n1.step(new Message.InstallReply(N3, N1, 1, 2, 1, offset, 10, false));
         turns();
         background();
         turns();
@@ -457,7 +474,7 @@ class SnapshotCoordinatorTest {
         assertThat(n1.snapshotsInUse()).containsExactly(newest);
 
         for (int attempt = 0; attempt < 2; attempt++) {
-            n1.step(new Message.InstallReply(N3, N1, 1, newest.index(), 1, 0));
+            n1.step(new Message.InstallReply(N3, N1, 1, newest.index(), 1, 0, 10, false));
             turns();
             background();
         }
@@ -473,7 +490,7 @@ class SnapshotCoordinatorTest {
     void switchesToNewestSnapshotAfterReadFailure() {
         List<Snapshot> both = sendOneAndTakeAnother();
         snapshots.failing = true;
-        n1.step(new Message.InstallReply(N3, N1, 1, 2, 1, 0));
+        n1.step(new Message.InstallReply(N3, N1, 1, 2, 1, 0, 0, false));
         turns();
         background();
         turns();

@@ -127,7 +127,7 @@ class DivergenceTest {
         Snapshot snapshot = cluster.takeSnapshot("n2");
         cluster.start("n1");
         cluster.step(new Message.InstallSnapshot(
-                TestCluster.id("n2"), TestCluster.id("n1"), 2, snapshot, 0, new byte[0]));
+                TestCluster.id("n2"), TestCluster.id("n1"), 2, snapshot, 0, new byte[0], 0, 0));
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
     }
 }

@@ -10,7 +10,6 @@ import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Fetch;
 import io.raftd.raft.model.HardState;
-import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.InstallReply;
@@ -180,17 +179,6 @@ class InstallSnapshotTest {
         assertThat(chunksAfter(answer(taken, 200, 200))).hasSizeGreaterThan(2);
     }
 
-    @Test
-    void followerOfAnOlderReleaseGetsOneChunkAtATime() {
-        Snapshot taken = beginATransfer();
-
-        for (long offset : List.of(0L, 100L, 100L, 200L)) {
-            assertThat(chunksAfter(answer(taken, offset, Message.NOT_COUNTED)))
-                    .extracting(InstallSnapshot::offset)
-                    .containsExactly(offset);
-        }
-    }
-
     /** Breaks the link during the transfer. Returns the number of bytes that n3 has stored. */
     private int breakOff() {
         int[] sent = new int[1];
@@ -308,14 +296,16 @@ class InstallSnapshotTest {
         Snapshot taken = beginATransfer();
         Ready ready = cluster.turn("n1", raft -> {
             long term = raft.term();
-            raft.step(new InstallReply(N3, N1, term, taken.index() - 1, taken.term(), 100));
-            raft.step(new InstallReply(N3, N1, term, taken.index(), taken.term() - 1, 100));
+            raft.step(
+                    new InstallReply(N3, N1, term, taken.index() - 1, taken.term(), 100, 0, false));
+            raft.step(
+                    new InstallReply(N3, N1, term, taken.index(), taken.term() - 1, 100, 0, false));
         });
         assertThat(ready.chunkReads()).isEmpty();
         ready = cluster.turn(
                 "n1",
-                raft -> raft.step(
-                        new InstallReply(N3, N1, raft.term(), taken.index(), taken.term(), 100)));
+                raft -> raft.step(new InstallReply(
+                        N3, N1, raft.term(), taken.index(), taken.term(), 100, 0, false)));
         assertThat(ready.chunkReads()).hasSize(1);
     }
 
@@ -383,7 +373,7 @@ class InstallSnapshotTest {
     }
 
     private InstallSnapshot install(Snapshot snapshot, long term) {
-        return new InstallSnapshot(N1, N3, term, snapshot, 0, new byte[0]);
+        return new InstallSnapshot(N1, N3, term, snapshot, 0, new byte[0], 0, 0);
     }
 
     @Case("S22")
@@ -398,7 +388,10 @@ class InstallSnapshotTest {
             Ready ready = n3.ready(true);
             assertThat(ready.chunk()).isNull();
             assertThat(ready.write()).isNull();
-            assertThat(ready.messages()).containsExactly(new AppendReply(N3, N1, 2, 5, 0));
+            assertThat(ready.messages())
+                    .containsExactly(
+                            new InstallReply(N3, N1, 2, 3, 1, 0, 0, true),
+                            new AppendReply(N3, N1, 2, 5, 0));
         }
         assertThat(n3.install(log.snapshot(4))).isFalse();
         assertThat(n3.lastIndex()).isEqualTo(5);

@@ -108,13 +108,14 @@ final class WatchedSnapshots implements SnapshotStore {
     }
 
     @Override
-    public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
+    public boolean install(Snapshot snapshot, StateMachine reader, boolean wasRight)
+            throws IOException {
         durableState.aboutToStore(snapshot.point());
         history.received(
                 durableState.self().node(), snapshot, receivedHistory.getOrDefault(snapshot, 0L));
         // A crash in the next call may leave the snapshot in place.
         durableState.installed(snapshot);
-        boolean valid = snapshots.install(snapshot, reader);
+        boolean valid = snapshots.install(snapshot, reader, wasRight);
         if (valid) {
             kept(snapshot);
         }

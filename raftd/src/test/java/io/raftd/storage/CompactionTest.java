@@ -67,7 +67,9 @@ class CompactionTest {
     private Snapshot installed(Entry lastIncluded) throws IOException {
         PeerSnapshot taken = PeerSnapshot.after(lastIncluded);
         d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-        assertThat(d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0])))
+        assertThat(d.storage()
+                        .snapshots()
+                        .install(taken.snapshot(), new BlobMachine(new byte[0]), false))
                 .isTrue();
         return taken.snapshot();
     }
@@ -291,7 +293,7 @@ class CompactionTest {
         List<Entry> theirs = entries(GENESIS, 1, 30, 100);
         PeerSnapshot taken = PeerSnapshot.after(theirs.get(19));
         storage.snapshots().stage(taken.snapshot(), 0, taken.bytes());
-        storage.snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
+        storage.snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]), false);
         storage.persist(List.of(
                 new Write(1, new HardState(1, null), taken.snapshot(), theirs.subList(20, 30))));
         assertThat(all(open(files.powerLost()))).isEqualTo(theirs.subList(20, 30));

@@ -81,7 +81,7 @@ class FeatureLevelTest {
         SnapshotStore snapshots = d.storage().snapshots();
         snapshots.stage(taken.snapshot(), 0, taken.bytes());
         List<Integer> formats = formatsAt("snapshots");
-        assertThat(snapshots.install(taken.snapshot(), new BlobMachine(new byte[0])))
+        assertThat(snapshots.install(taken.snapshot(), new BlobMachine(new byte[0]), false))
                 .isTrue();
         assertThat(formats).isNotEmpty().containsOnly(2);
         assertThat(images)

@@ -133,7 +133,7 @@ class LogRebuildTest {
         PeerSnapshot newer = PeerSnapshot.after(d.log.get(7));
         for (PeerSnapshot taken : List.of(older, newer)) {
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-            d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
+            d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]), false);
         }
         CrashableFiles image = damaged(d.idle().files.powerLost());
         LogRebuild done = rebuild(image);
@@ -153,7 +153,7 @@ class LogRebuildTest {
         PeerSnapshot newer = PeerSnapshot.after(d.log.get(7));
         for (PeerSnapshot taken : List.of(older, newer)) {
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-            d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]));
+            d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0]), false);
         }
         CrashableFiles image = d.idle().files.powerLost();
         image.bytes(newer.file())[newer.bytes().length / 2] ^= 1;

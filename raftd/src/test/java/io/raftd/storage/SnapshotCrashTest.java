@@ -154,7 +154,7 @@ class SnapshotCrashTest {
             TestDirectory d = new TestDirectory().append(2, 30_000).append(9, 20_000);
             PeerSnapshot taken = PeerSnapshot.after(d.log.get(5));
             d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
-            d.storage().snapshots().install(taken.snapshot(), NOTHING);
+            d.storage().snapshots().install(taken.snapshot(), NOTHING, false);
             d.files.faults().crashAt(n);
             crashed = false;
             try {

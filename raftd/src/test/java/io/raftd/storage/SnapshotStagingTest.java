@@ -38,7 +38,7 @@ class SnapshotStagingTest extends SnapshotFixture {
                 .isEqualTo(300);
         assertThat(snapshots.staged(taken.snapshot())).isEqualTo(300);
         snapshots.stage(taken.snapshot(), 300, Arrays.copyOfRange(bytes, 300, bytes.length));
-        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(snapshots.install(taken.snapshot(), NOTHING, false)).isTrue();
         assertThat(snapshots.load(taken.snapshot(), NOTHING))
                 .isEqualTo(BlobMachine.after(entry(9)));
         assertThat(names()).containsExactly("00000000000000000009-1.snap");
@@ -68,7 +68,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         PeerSnapshot taken = taken(9);
         store.stage(taken.snapshot(), 0, taken.bytes());
         assertThat(store.stageHistory(taken.snapshot(), 0, new byte[100])).isFalse();
-        assertThat(store.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(store.install(taken.snapshot(), NOTHING, false)).isTrue();
         assertThat(warnings).isNotEmpty().allMatch(text -> text.contains("Read-only"));
     }
 
@@ -82,7 +82,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         SnapshotStore again = opened.storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isEqualTo(200);
         again.stage(taken.snapshot(), 200, Arrays.copyOfRange(bytes, 200, bytes.length));
-        assertThat(again.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(again.install(taken.snapshot(), NOTHING, false)).isTrue();
         assertThat(again.load(taken.snapshot(), NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
@@ -98,11 +98,11 @@ class SnapshotStagingTest extends SnapshotFixture {
                 .isEqualTo("snapshots/00000000000000000009-1-"
                         + taken.snapshot().digest().substring(0, 16) + ".part");
         d.files.put(part, zeros);
-        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isFalse();
+        assertThat(snapshots.install(taken.snapshot(), NOTHING, false)).isFalse();
         assertThat(names()).isEmpty();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
         stageAll(taken);
-        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(snapshots.install(taken.snapshot(), NOTHING, false)).isTrue();
     }
 
     @Test
@@ -161,11 +161,11 @@ class SnapshotStagingTest extends SnapshotFixture {
                 new Wrong(right, Arrays.copyOf(taken.bytes(), 200)),
                 new Wrong(right, new byte[(int) right.bytes()]))) {
             snapshots.stage(wrong.announced, 0, wrong.bytes);
-            assertThat(snapshots.install(wrong.announced, NOTHING)).isFalse();
+            assertThat(snapshots.install(wrong.announced, NOTHING, false)).isFalse();
             assertThat(names()).isEmpty();
         }
         stageAll(taken);
-        assertThat(snapshots.install(right, NOTHING)).isTrue();
+        assertThat(snapshots.install(right, NOTHING, false)).isTrue();
         assertThat(snapshots.load(right, NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
@@ -175,7 +175,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         PeerSnapshot strange = PeerSnapshot.of(
                 CLUSTER, PeerSnapshot.point(entry(9)), out -> out.write(new byte[] {0, 0}));
         stageAll(strange);
-        assertThatThrownBy(() -> snapshots.install(strange.snapshot(), NOTHING))
+        assertThatThrownBy(() -> snapshots.install(strange.snapshot(), NOTHING, false))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("the state cannot be read");
         assertThat(snapshots.staged(strange.snapshot())).isEqualTo(strange.bytes().length);
@@ -225,7 +225,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         PeerSnapshot taken = taken(9);
         stageAll(taken);
         fail(Operation.FSYNC);
-        assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING))
+        assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING, false))
                 .hasMessage("Input/output error");
         failNothing();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
@@ -236,7 +236,7 @@ class SnapshotStagingTest extends SnapshotFixture {
                 throw new Crash();
             }
         });
-        assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING))
+        assertThatThrownBy(() -> snapshots.install(taken.snapshot(), NOTHING, false))
                 .isInstanceOf(Crash.class);
         SnapshotStore again = open(d.files.killed()).storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isZero();
@@ -261,7 +261,7 @@ class SnapshotStagingTest extends SnapshotFixture {
         SnapshotStore again = open(left).storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isEqualTo(16 << 20);
         stage(again, taken, taken.bytes().length);
-        assertThat(again.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(again.install(taken.snapshot(), NOTHING, false)).isTrue();
         assertThat(Arrays.mismatch(left.powerLost().bytes(taken.file()), taken.bytes()))
                 .isEqualTo(-1);
     }

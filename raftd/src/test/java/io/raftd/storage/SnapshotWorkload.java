@@ -198,7 +198,7 @@ final class SnapshotWorkload {
         stage(lastIncluded, 200, 1 << 20);
         pending = lastIncluded;
         Snapshot snapshot = PeerSnapshot.after(lastIncluded).snapshot();
-        assertThat(storage().snapshots().install(snapshot, NOTHING)).isTrue();
+        assertThat(storage().snapshots().install(snapshot, NOTHING, false)).isTrue();
         assertThat(storage().snapshots().load(snapshot, NOTHING))
                 .isEqualTo(BlobMachine.after(lastIncluded));
         newest = lastIncluded;

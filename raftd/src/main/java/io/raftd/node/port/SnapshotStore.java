@@ -91,9 +91,11 @@ public interface SnapshotStore {
      * transfer then restarts.
      *
      * @param reader any state machine of the class that wrote the snapshot
+     * @param wasRight whether the state that the snapshot replaces is known to equal the leader's.
+     *     Only then does the archive keep the node's older snapshots.
      * @throws StateTooLarge if {@link #load} would
      */
-    boolean install(Snapshot snapshot, StateMachine reader) throws IOException;
+    boolean install(Snapshot snapshot, StateMachine reader, boolean wasRight) throws IOException;
 
     /**
      * Returns the state of a stored snapshot.

@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
  * duplicated, delayed or reordered. Section numbers refer to the Raft dissertation.
  */
 public sealed interface Message {
-    /** Stands for the count of snapshot bytes that a node of feature level 3 or lower omits. */
-    long NOT_COUNTED = -1;
-
     ReplicaId from();
 
     ReplicaId to();
@@ -249,7 +246,8 @@ public sealed interface Message {
      * replaces entries that the leader has compacted away. The leader sends an empty chunk to ask
      * how many bytes the receiver already has.
      *
-     * @param sent how many bytes the leader has sent with this message, or {@link #NOT_COUNTED}
+     * @param sent how many bytes the leader has sent with this message
+     * @param priorDigest the leader's digest before the barrier of a forced install, or 0
      */
     record InstallSnapshot(
             ReplicaId from,
@@ -258,19 +256,9 @@ public sealed interface Message {
             Snapshot snapshot,
             long offset,
             byte[] bytes,
-            long sent)
+            long sent,
+            long priorDigest)
             implements Message {
-        /** Creates the message as a leader of feature level 3 or lower sends it. */
-        public InstallSnapshot(
-                ReplicaId from,
-                ReplicaId to,
-                long term,
-                Snapshot snapshot,
-                long offset,
-                byte[] bytes) {
-            this(from, to, term, snapshot, offset, bytes, NOT_COUNTED);
-        }
-
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.installSnapshot(this);
@@ -300,17 +288,6 @@ public sealed interface Message {
             long sent,
             boolean complete)
             implements Message {
-        /** Creates the reply as a follower of feature level 3 or lower sends it. */
-        public InstallReply(
-                ReplicaId from,
-                ReplicaId to,
-                long term,
-                long index,
-                long snapshotTerm,
-                long offset) {
-            this(from, to, term, index, snapshotTerm, offset, NOT_COUNTED, false);
-        }
-
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.installReply(this);

@@ -44,6 +44,8 @@ public record Ready(
     /**
      * A snapshot chunk from the leader. The leader sends an empty chunk to ask how many bytes of
      * the snapshot this replica has stored.
+     *
+     * @param priorDigest see {@link Message.InstallSnapshot}
      */
-    public record Chunk(Snapshot snapshot, long offset, byte[] bytes) {}
+    public record Chunk(Snapshot snapshot, long offset, byte[] bytes, long priorDigest) {}
 }

@@ -368,7 +368,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
      * fsync. After a failure, another call finds no {@code .part} file to install.
      */
     @Override
-    public synchronized boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
+    public synchronized boolean install(Snapshot snapshot, StateMachine reader, boolean wasRight)
+            throws IOException {
         checkOpen();
         String part = PartFiles.part(snapshot);
         if (!isLoadable(part, snapshot, reader)) {
@@ -376,7 +377,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             return false;
         }
         history.receiver().markReceived(snapshot.index());
-        markInstall(snapshot.index());
+        if (!wasRight) {
+            markInstall(snapshot.index());
+        }
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
         format.admit(new FailStopFiles(files), snapshot.point().configuration().featureLevel());
