@@ -1,7 +1,12 @@
 package io.raftctl.log;
 
+import io.raftctl.backup.RemoteArchive;
+import io.raftctl.backup.RemoteSnapshots;
+import io.raftctl.backup.SnapshotTimeouts;
+import io.raftctl.backup.TransferDeadline;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.offline.PastVerifier;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.offline.StoppedNode.Contents;
 import io.raftd.protocol.wire.LogStatsResult;
@@ -10,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl log verify}: checks every record in the log of a running or stopped node. */
+/** {@code raftctl log verify}: checks the log, the snapshots and the archive of one node. */
 final class LogVerifyCommand extends Verb implements Callable<Integer> {
     private final LogSourceOptions source = new LogSourceOptions();
 
@@ -18,9 +23,10 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Check every record of a log",
+                "Also checks the snapshots and the archive, as far as the node reaches back.",
                 "A crash can leave the last write incomplete (torn). That does not"
                         + " count as damage. raftd removes a torn write at its next start.",
-                "Exit code 9: a record is damaged.");
+                "Exit code 9: a record or a snapshot is damaged.");
         source.describe(syntax);
         syntax.examples(
                 "raftctl log verify --node n2",
@@ -35,6 +41,7 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
         }
         Contents contents = StoppedNode.check(directory, globals().delayedProgress());
         DefectReport.check(globals(), contents);
+        PastVerifier.verify(directory, contents, globals().delayedProgress());
         print(contents.node(), contents.firstIndex(), contents.lastIndex());
         return 0;
     }
@@ -60,6 +67,11 @@ final class LogVerifyCommand extends Verb implements Callable<Integer> {
                                 last - stats.getFirstIndex(),
                                 "Verifying entry " + (next - 1) + " of " + last);
             }
+            TransferDeadline deadline = new SnapshotTimeouts().begin(globals());
+            PastVerifier.verify(
+                    new RemoteArchive(new RemoteSnapshots(log.probe(), log.node(), deadline)),
+                    stats.getFirstIndex(),
+                    globals().delayedProgress());
             print(log.node(), stats.getFirstIndex(), next - 1);
             return 0;
         }

@@ -9,14 +9,12 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.storage.file.FileInput;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +67,10 @@ public final class Replay {
         room.checkForSnapshot(base.getBytes());
         String name = "the snapshot of " + source.node() + " at index " + base.getIndex();
         try {
-            SnapshotReader reader = new SnapshotReader(new FileInput(new Pages(base, progress)));
+            SnapshotReader reader = SnapshotPages.open(source, base, bytes -> {
+                room.checkForGrowth();
+                progress.accept(bytes);
+            });
             store = reader.load(store);
             point = reader.end().point();
             if (!reader.header().cluster().equals(cluster) || point.index() != base.getIndex()) {
@@ -82,31 +83,6 @@ public final class Replay {
                     ANOTHER_NODE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Serves sequential reads of a base from the source's pages. */
-    private final class Pages implements FileInput.Source {
-        private final SnapshotInfo base;
-        private final LongConsumer progress;
-        private ByteBuffer page = ByteBuffer.allocate(0);
-
-        Pages(SnapshotInfo base, LongConsumer progress) {
-            this.base = base;
-            this.progress = progress;
-        }
-
-        @Override
-        public int read(long position, ByteBuffer into) {
-            if (!page.hasRemaining() && position < base.getBytes()) {
-                room.checkForGrowth();
-                page = ByteBuffer.wrap(source.snapshot(base.getIndex(), position));
-                progress.accept(position + page.remaining());
-            }
-            int n = Math.min(page.remaining(), into.remaining());
-            into.put(page.array(), page.position(), n);
-            page.position(page.position() + n);
-            return n;
         }
     }
 

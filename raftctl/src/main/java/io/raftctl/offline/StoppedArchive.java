@@ -1,18 +1,14 @@
 package io.raftctl.offline;
 
 import io.raftd.files.ByteMeters;
-import io.raftd.node.port.Archive;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
-import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.StartPreview;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,19 +19,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the snapshots and the committed entries of a stopped node, without changing a file. */
-public final class StoppedArchive implements ArchiveSource, Closeable {
-    private static final int PAGE_BYTES = 1 << 20;
-
+public final class StoppedArchive extends ArchiveFiles implements Closeable {
     private final Path directory;
     private final DataFiles files;
     private final OfflineReplica replica;
-    private final Archive archive;
 
     private StoppedArchive(Path directory, DataFiles files, OfflineReplica replica) {
+        super(directory, files, replica.identity().node(), replica.committedIndex());
         this.directory = directory;
         this.files = files;
         this.replica = replica;
-        this.archive = new ArchiveDirectory(files);
     }
 
     /**
@@ -62,11 +55,6 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
         return Files.isDirectory(directory.resolve(ArchivedFiles.DIRECTORY));
     }
 
-    @Override
-    public String node() {
-        return replica.identity().node();
-    }
-
     public UUID cluster() {
         return Objects.requireNonNull(replica.identity().cluster());
     }
@@ -87,44 +75,6 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
         return replica.damage().isEmpty()
                 ? null
                 : DirectoryDamage.of(directory, node(), replica.damage());
-    }
-
-    @Override
-    public ArchiveListed reach() {
-        Archive.Reach reach = StoppedDirectory.translated(
-                directory, () -> archive.reach(replica.committedIndex()));
-        ArchiveListed.Builder listed = ArchiveListed.newBuilder()
-                .setFirstIndex(reach.firstIndex())
-                .setLastIndex(reach.lastIndex());
-        for (Archive.Base base : reach.bases()) {
-            listed.addBasesBuilder()
-                    .setIndex(base.index())
-                    .setBytes(base.bytes())
-                    .setWallTimeMs(base.wallTimeMs());
-        }
-        return listed.build();
-    }
-
-    @Override
-    public byte[] snapshot(long index, long offset) {
-        return StoppedDirectory.translated(
-                directory, () -> archive.snapshot(index, offset, PAGE_BYTES));
-    }
-
-    @Override
-    public byte[] records(long from) {
-        return records(from, PAGE_BYTES);
-    }
-
-    /** Reads the record at index {@code from}, and the following ones up to {@code maxBytes}. */
-    public byte[] records(long from, int maxBytes) {
-        ByteArrayOutputStream records = new ByteArrayOutputStream();
-        long last = replica.committedIndex();
-        for (Entry entry : StoppedDirectory.translated(
-                directory, () -> archive.entries(from, last, maxBytes))) {
-            records.write(entry.buffer(), entry.offset(), entry.length());
-        }
-        return records.toByteArray();
     }
 
     public LogDecoder.Past past() {

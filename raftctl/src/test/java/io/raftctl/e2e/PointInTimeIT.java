@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.testing.Ended;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
@@ -41,7 +42,7 @@ class PointInTimeIT {
 
     @Tag("smoke")
     @Test
-    void threeCommandsUndoAWrongDeletion() {
+    void threeCommandsUndoAWrongDeletion() throws IOException {
         cluster.bootstrap(1);
         cluster.awaitHealthy();
         NumberedKeys app = new NumberedKeys(cluster, "app/", 20);
@@ -96,6 +97,56 @@ class PointInTimeIT {
         assertThat(stopped.get("checksum"))
                 .isEqualTo(
                         cluster.look("snapshot", "inspect", file("before.snap")).get("checksum"));
+
+        checkThatVerifyCoversTheArchive(Path.of(data));
+    }
+
+    /** Flips a bit of each kind of file in turn, under the running node and the stopped one. */
+    private void checkThatVerifyCoversTheArchive(Path data) throws IOException {
+        Path archive = data.resolve("archive");
+        Path segment = archive.resolve(DirectoryLayout.names(archive).get(0));
+        byte[] intact = flip(segment);
+        assertDamage(cluster.ctl("log", "verify", "--data-dir", data.toString()), segment);
+        cluster.get("n1").start();
+        cluster.awaitHealthy();
+        assertDamage(cluster.ctl("log", "verify"), segment);
+        Files.write(segment, intact);
+        cluster.inside("log", "verify");
+
+        Path snapshots = data.resolve("snapshots");
+        Path snapshot = snapshots.resolve(DirectoryLayout.names(snapshots).get(0));
+        flip(snapshot);
+        assertDamage(cluster.ctl("log", "verify"), snapshot);
+        cluster.inside("snapshot", "take", "n1");
+        cluster.inside("log", "verify");
+    }
+
+    private static byte[] flip(Path file) throws IOException {
+        byte[] intact = Files.readAllBytes(file);
+        byte[] damaged = intact.clone();
+        damaged[10_000] ^= 1;
+        Files.write(file, damaged);
+        return intact;
+    }
+
+    private static void assertDamage(Ended verify, Path file) {
+        assertThat(verify.exit()).as(verify.err()).isEqualTo(9);
+        assertThat(verify.err()).contains(file.getFileName().toString()).doesNotContain("rebuild");
+    }
+
+    @Test
+    void forcedInstallKeepsTheArchiveOfANodeWhoseStateIsRight() throws IOException {
+        cluster.bootstrap(2);
+        cluster.awaitHealthy();
+        String follower = cluster.othersThan(cluster.awaitLeader()).get(0);
+        cluster.inside("kv", "put", "k", "old");
+        cluster.inside("snapshot", "take", follower);
+        cluster.inside("kv", "put", "k", "new");
+
+        cluster.inside("snapshot", "install", follower, "--force");
+
+        assertThat(DirectoryLayout.names(cluster.get(follower).data().resolve("archive")))
+                .noneMatch(name -> name.endsWith(".installed"));
     }
 
     @Test

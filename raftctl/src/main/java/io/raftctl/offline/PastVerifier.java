@@ -1,0 +1,161 @@
+package io.raftctl.offline;
+
+import io.raftctl.cli.CodedException;
+import io.raftctl.cli.DelayedProgress;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.raft.model.Entry;
+import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.snapshot.DamagedSnapshotException;
+import io.raftd.storage.snapshot.SnapshotHeader;
+import io.raftd.text.Step;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Verifies what a {@link Replay} would read besides a node's live log: the snapshots and the
+ * archived entries. A running node may prune its archive meanwhile, which is no damage.
+ */
+public final class PastVerifier {
+    private final ArchiveSource source;
+    private final DelayedProgress progress;
+
+    /** The checksum that the entry after each snapshot must continue, by the snapshot's index. */
+    private final Map<Long, Integer> chains = new HashMap<>();
+
+    private PastVerifier(ArchiveSource source, DelayedProgress progress) {
+        this.source = source;
+        this.progress = progress;
+    }
+
+    /** Verifies all snapshots of a running node, and its entries before {@code logStart}. */
+    public static void verify(ArchiveSource source, long logStart, DelayedProgress progress) {
+        new PastVerifier(source, progress).verify(logStart, snapshot -> true);
+    }
+
+    /** Verifies the archive of a stopped node, whose other files {@code checked} describes. */
+    public static void verify(
+            Path directory, StoppedNode.Contents checked, DelayedProgress progress) {
+        String node = checked.node();
+        if (node == null || checked.segments().isEmpty() || !StoppedArchive.exists(directory)) {
+            return;
+        }
+        List<String> stored = checked.snapshots().stream()
+                .map(StoppedNode.SnapshotEntry::file)
+                .toList();
+        try (DiskFiles files = StoppedDirectory.openToRead(directory, progress)) {
+            new PastVerifier(
+                            new ArchiveFiles(directory, files, node, checked.lastIndex()), progress)
+                    .verify(
+                            checked.segments().get(0).firstIndex(),
+                            snapshot -> !stored.contains(file(snapshot)));
+        } catch (IOException e) {
+            throw StoppedDirectory.failed(directory, e);
+        }
+    }
+
+    private void verify(long logStart, Predicate<SnapshotInfo> wanted) {
+        ArchiveListed reach = source.reach();
+        List<SnapshotInfo> bases = reach.getBasesList();
+        for (SnapshotInfo base : bases) {
+            if (base.getIndex() > 0 && wanted.test(base)) {
+                verify(base, base.equals(bases.get(bases.size() - 1)));
+            }
+        }
+        // The first entry of the live log is read too, because it must continue the archive.
+        long last = Math.min(logStart, reach.getLastIndex());
+        if (reach.getFirstIndex() < logStart) {
+            verifyEntries(reach.getFirstIndex(), last);
+        }
+    }
+
+    private void verify(SnapshotInfo base, boolean newest) {
+        String text = "Verifying the snapshot at index " + base.getIndex();
+        try {
+            int chain = SnapshotPages.open(
+                            source, base, bytes -> progress.show(bytes, base.getBytes(), text))
+                    .end()
+                    .point()
+                    .chain();
+            chains.put(base.getIndex(), chain);
+        } catch (DamagedSnapshotException e) {
+            String file = newest ? file(base) : ArchivedFiles.snapshot(file(base));
+            throw new DamageException(
+                    "the snapshot of " + source.node() + " at index " + base.getIndex()
+                            + " is damaged",
+                    List.of(file + ": offset " + e.offset() + ": " + e.reason()),
+                    newest
+                            ? List.of(Step.of("have the node replace it:")
+                                    .command("snapshot", "take", source.node()))
+                            : deleteIt());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (CodedException e) {
+            if (e.code() != ErrorCode.NOT_FOUND || source.reach().getBasesList().contains(base)) {
+                throw e;
+            }
+        }
+    }
+
+    private void verifyEntries(long first, long last) {
+        Entry before = null;
+        for (long next = first; next <= last; ) {
+            progress.show(
+                    next - first, last - first, "Verifying archived entry " + next + " of " + last);
+            List<Entry> page = page(next);
+            for (Entry entry : page) {
+                Integer chain = chains.get(entry.index() - 1);
+                if (chain != null && entry.previousCrc() != chain
+                        || before != null && entry.previousCrc() != before.crc()) {
+                    throw damagedArchive("entry " + entry.index()
+                            + " does not continue the archived file before it");
+                }
+                before = entry;
+            }
+            before = page.isEmpty() ? null : before;
+            next = before == null ? source.reach().getFirstIndex() : before.index() + 1;
+        }
+    }
+
+    /** Returns no entries if the node has pruned the first. */
+    private List<Entry> page(long from) {
+        try {
+            return RecordDecoder.entries(source.records(from), from);
+        } catch (CodedException e) {
+            if (e.code() == ErrorCode.NOT_FOUND && source.reach().getFirstIndex() > from) {
+                return List.of();
+            }
+            if (e.code() != ErrorCode.CORRUPT) {
+                throw e;
+            }
+            // A stopped node's error names the file in its details, a running one's in its message.
+            throw damagedArchive(
+                    e.details().isEmpty()
+                            ? String.valueOf(e.getMessage())
+                            : e.details().get(0));
+        }
+    }
+
+    private DamageException damagedArchive(String cause) {
+        return new DamageException(
+                "the archive of " + source.node() + " is damaged", List.of(cause), deleteIt());
+    }
+
+    private List<Step> deleteIt() {
+        return List.of(
+                Step.of("delete that file from the node's data directory, and check the disk"),
+                Step.of("see how far each node then reaches back:").command("snapshot", "list"));
+    }
+
+    private static String file(SnapshotInfo snapshot) {
+        return SnapshotHeader.file(snapshot.getIndex(), snapshot.getTerm());
+    }
+}
