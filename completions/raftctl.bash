@@ -451,7 +451,7 @@ _raftctl_place() {
         arguments=('@files' '@files')
         ;;
     'snapshot restore')
-        options+=' --prefix --data-dir --id --listen --config --bump-revision --dry-run --stall-timeout'
+        options+=' --prefix --data-dir --id --listen --config --bump-revision --force --dry-run --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot install')

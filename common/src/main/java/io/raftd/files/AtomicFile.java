@@ -27,6 +27,15 @@ public final class AtomicFile implements Closeable {
     /** Turns an I/O error into the caller's kind of exception. */
     public interface Errors extends Function<IOException, RuntimeException> {}
 
+    /** The file has its new name, but may lose it in a power failure. */
+    public static final class NotDurableException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotDurableException(IOException cause) {
+            super(FileProblem.reason(cause), cause);
+        }
+    }
+
     /** The bytes between two fsyncs. One large fsync would stall a node on the same disk. */
     private static final int STEP = 8 << 20;
 
@@ -109,14 +118,33 @@ public final class AtomicFile implements Closeable {
         }
     }
 
-    /** Renames a file or a directory atomically, and makes the new name durable. */
+    /**
+     * Renames a file or a directory atomically, and makes the new name durable.
+     *
+     * @throws NotDurableException if only the second step has failed
+     */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        fsync(directory(to));
+        try {
+            fsyncDirectory(directory(to));
+        } catch (IOException e) {
+            throw new NotDurableException(e);
+        }
+    }
+
+    /** Fsyncs a directory, unless that cannot be done there, as on some network file systems. */
+    public static void fsyncDirectory(Path directory) throws IOException {
+        try {
+            fsync(directory);
+        } catch (IOException e) {
+            if (!FileProblem.isUnavailable(e)) {
+                throw e;
+            }
+        }
     }
 
     /** Fsyncs a file or a directory, through a channel that an interrupt does not close. */
-    public static void fsync(Path path) throws IOException {
+    private static void fsync(Path path) throws IOException {
         try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path)) {
             channel.force(true);
         }

@@ -44,6 +44,13 @@ public final class FileProblem {
                 || reason.contains("Quota exceeded");
     }
 
+    /** Returns whether the file system does not offer the operation, at least to this user. */
+    static boolean isUnavailable(IOException e) {
+        return reason(e)
+                .matches(
+                        "Invalid argument|Permission denied|.*[Nn]ot (supported|implemented|permitted)");
+    }
+
     /**
      * Returns the reason, for a message that already mentions the path {@code named}. If a
      * different file caused the failure, the result starts with that file's name.

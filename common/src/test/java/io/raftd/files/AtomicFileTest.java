@@ -1,6 +1,7 @@
 package io.raftd.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,13 @@ class AtomicFileTest {
 
         assertThat(target).hasContent("old");
         assertThat(dir.toFile().list()).containsExactly("file");
+    }
+
+    /** Like some network file systems, /proc answers the fsync of a directory with EINVAL. */
+    @Test
+    void directoryThatOffersNoFsyncIsNoFailure() throws IOException {
+        AtomicFile.fsyncDirectory(Path.of("/proc"));
+        assertThatIOException().isThrownBy(() -> AtomicFile.fsyncDirectory(dir.resolve("none")));
     }
 
     @Test

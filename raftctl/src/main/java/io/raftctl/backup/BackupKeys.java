@@ -8,6 +8,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.LeaseTimes;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
 import io.raftd.keys.KeyRange;
@@ -30,10 +31,10 @@ public final class BackupKeys {
     private final InputFile input;
     private final SnapshotFile file;
 
-    private BackupKeys(Globals globals, InputFile input, InputStream in) throws IOException {
+    private BackupKeys(Globals globals, InputFile input, SnapshotFile file) {
         this.globals = globals;
         this.input = input;
-        file = SnapshotFile.open(input.name(), in);
+        this.file = file;
     }
 
     /**
@@ -45,18 +46,25 @@ public final class BackupKeys {
     public static <T> T read(Globals globals, Path path, Function<BackupKeys, T> reader) {
         InputFile input = SnapshotArgument.resolved(globals, path).input(globals);
         try (InputStream in = input.open()) {
-            return new BackupKeys(globals, input, in).offerTo(reader);
+            return new BackupKeys(globals, input, SnapshotFile.open(input.name(), in))
+                    .offerTo(reader);
         } catch (IOException e) {
             throw input.unreadable(SnapshotFile.KIND, e);
         }
     }
 
-    /** Works like {@link #read}, but verifies the whole file before the reader sees any key. */
+    /**
+     * Works like {@link #read}, but verifies the whole file before the reader sees any key. The
+     * reader may call {@link #deadlineMs}.
+     */
     public static <T> T readVerified(Globals globals, Path path, Function<BackupKeys, T> reader) {
         try (RewindableFile file = SnapshotArgument.resolved(globals, path).open(globals)) {
             try {
                 SnapshotFile.read(file.input().name(), file.rewind());
-                return new BackupKeys(globals, file.input(), file.rewind()).offerTo(reader);
+                LeaseTimes leases =
+                        new LeaseTimes(RewindableFile.scratch(globals.console().environment()));
+                SnapshotFile again = SnapshotFile.open(file.input().name(), file.rewind(), leases);
+                return new BackupKeys(globals, file.input(), again).offerTo(reader);
             } catch (IOException e) {
                 throw file.input().unreadable(SnapshotFile.KIND, e);
             }
@@ -80,6 +88,11 @@ public final class BackupKeys {
     /** Returns the store's revision at the time of the backup. */
     public long revision() {
         return file.revision();
+    }
+
+    /** Returns when a key with a lease expires, in milliseconds since 1970. */
+    public long deadlineMs(KeyValue item) {
+        return file.deadlineMs(item.getLease(), System.currentTimeMillis());
     }
 
     /** Returns the keys of a range. Only one range can be read. */

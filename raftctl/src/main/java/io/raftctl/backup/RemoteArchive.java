@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.offline.ArchiveSource;
-import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.ArchiveRead;
@@ -21,8 +20,18 @@ public final class RemoteArchive implements ArchiveSource {
 
     private final RemoteSnapshots node;
 
+    /** The first index to read from the log itself, because the archive ends before it. */
+    private long uncommitted = Long.MAX_VALUE;
+
     public RemoteArchive(RemoteSnapshots node) {
         this.node = node;
+    }
+
+    /** Returns a source that also has the entries that are not known to be committed. */
+    public static RemoteArchive withWholeLog(RemoteSnapshots node) {
+        RemoteArchive whole = new RemoteArchive(node);
+        whole.uncommitted = whole.reach().getLastIndex() + 1;
+        return whole;
     }
 
     @Override
@@ -34,7 +43,9 @@ public final class RemoteArchive implements ArchiveSource {
     @Nullable
     public ArchiveListed tryReach() {
         try {
-            return ask(ArchiveRead.newBuilder()).response().getArchive();
+            return node.askAfterPause(request(ArchiveRead.newBuilder()))
+                    .response()
+                    .getArchive();
         } catch (Failure e) {
             if (e.code() != ErrorCode.INVALID) {
                 throw e;
@@ -73,22 +84,25 @@ public final class RemoteArchive implements ArchiveSource {
 
     @Override
     public byte[] snapshot(long index, long offset) {
-        return part(ArchiveRead.newBuilder()
+        return part(request(ArchiveRead.newBuilder()
                 .setSnapshot(SnapshotRead.newBuilder()
                         .setIndex(index)
                         .setOffset(offset)
-                        .setMaxBytes(PAGE_BYTES)));
+                        .setMaxBytes(PAGE_BYTES))));
     }
 
     @Override
     public byte[] records(long from) {
-        return part(ArchiveRead.newBuilder()
-                .setLog(LogRead.newBuilder().setFrom(from).setMaxBytes(PAGE_BYTES)));
+        LogRead.Builder read = LogRead.newBuilder().setFrom(from).setMaxBytes(PAGE_BYTES);
+        return part(
+                from < uncommitted
+                        ? request(ArchiveRead.newBuilder().setLog(read))
+                        : Request.newBuilder().setLogRead(read));
     }
 
-    private byte[] part(ArchiveRead.Builder read) {
+    private byte[] part(Request.Builder read) {
         try {
-            ByteString body = ask(read).body();
+            ByteString body = node.askAfterPause(read).body();
             if (body.isEmpty()) {
                 throw new Failure(ErrorCode.CORRUPT, node() + " sent no data")
                         .withNext(RemoteSnapshots.ANOTHER_NODE);
@@ -99,7 +113,7 @@ public final class RemoteArchive implements ArchiveSource {
         }
     }
 
-    private Outcome ask(ArchiveRead.Builder read) {
-        return node.askAfterPause(Request.newBuilder().setArchiveRead(read));
+    private static Request.Builder request(ArchiveRead.Builder read) {
+        return Request.newBuilder().setArchiveRead(read);
     }
 }

@@ -14,6 +14,8 @@ import io.raftctl.output.Text;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.storage.snapshot.SnapshotHeader;
+import io.raftd.text.ShellWord;
 import io.raftd.text.Step;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -51,6 +54,9 @@ public record SavedBackup(
                     Column.wide("CLUSTER", backup -> backup.get(Contents::clusterId))),
             SavedBackup::json);
 
+    /** The pattern for the start of a name that {@code snapshot save DIR/} has given. */
+    public static final String DATED_NAME = "raftd-\\d{8}T\\d{6}\\.\\d{3}Z";
+
     private static final Comparator<SavedBackup> BY_AGE = Comparator.comparing(
                     (SavedBackup backup) -> backup.get(Contents::timeMs),
                     Comparator.nullsFirst(Comparator.naturalOrder()))
@@ -66,8 +72,9 @@ public record SavedBackup(
 
     public static List<Path> files(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(
-                            file -> file.toString().endsWith(".snap") && Files.isRegularFile(file))
+            return files.filter(file -> file.toString().endsWith(".snap"))
+                    .filter(file -> Files.isRegularFile(file)
+                            || Files.isSymbolicLink(file) && !Files.exists(file))
                     .toList();
         } catch (IOException e) {
             throw new Failure(
@@ -90,16 +97,15 @@ public record SavedBackup(
     }
 
     /**
-     * Returns the newest intact backup in a directory. Refuses to choose between clusters, because
-     * the newest backup may be that of the empty cluster which has replaced a lost one.
+     * Returns the newest backup in a directory, and fails unless it is intact. Refuses to choose
+     * between clusters, because the newest backup may be that of the empty cluster which has
+     * replaced a lost one.
      */
     static Path newestIn(Path directory, Globals globals) {
         Map<String, SavedBackup> newest = new TreeMap<>();
         List<SavedBackup> all = in(directory, globals.delayedProgress());
         for (SavedBackup backup : all) {
-            if (backup.contents == null) {
-                globals.warn(backup.error + "; it does not count as a backup");
-            } else {
+            if (backup.contents != null) {
                 newest.merge(
                         backup.contents.clusterId(),
                         backup,
@@ -111,6 +117,9 @@ public record SavedBackup(
             throw new Failure(
                             all.isEmpty() ? ErrorCode.NOT_FOUND : ErrorCode.CORRUPT,
                             directory + " has no intact backup")
+                    .withDetails(all.stream()
+                            .map(backup -> String.valueOf(backup.error))
+                            .toList())
                     .withNext("name a backup file, or a directory with .snap files");
         }
         if (newest.size() > 1) {
@@ -120,7 +129,43 @@ public record SavedBackup(
                     .withNext(Step.of("name one of the files; see")
                             .command("snapshot", "list", directory + "/", "-o", "wide"));
         }
-        return newest.values().iterator().next().file;
+        SavedBackup chosen = newest.values().iterator().next();
+        for (SavedBackup backup : all) {
+            if (backup.contents == null && !backup.isOlderThan(chosen)) {
+                throw new Failure(
+                                ErrorCode.CORRUPT,
+                                backup.error + ", and it may be the newest backup")
+                        .withNext("to use the newest intact backup, name it: "
+                                + ShellWord.of(chosen.file));
+            } else if (backup.contents == null) {
+                globals.warn(backup.error + "; it does not count as a backup");
+            }
+        }
+        return chosen.file;
+    }
+
+    /** Returns whether the header, the name or the time of this unusable file proves it older. */
+    private boolean isOlderThan(SavedBackup intact) {
+        Contents other = Objects.requireNonNull(intact.contents);
+        try {
+            SnapshotHeader header = Files.isReadable(file) ? SnapshotFile.header(file) : null;
+            if (header != null) {
+                return header.cluster().toString().equals(other.clusterId())
+                        ? header.point().index() <= other.index()
+                        : header.point().wallTimeMs() < other.timeMs();
+            }
+            if (isDated(file) && isDated(intact.file)) {
+                return file.compareTo(intact.file) < 0;
+            }
+            // Copying a directory changes the times of its files, so these cannot be compared.
+            return Files.getLastModifiedTime(file).toMillis() < other.timeMs();
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    private static boolean isDated(Path file) {
+        return String.valueOf(file.getFileName()).matches(DATED_NAME + "-.*");
     }
 
     private long index() {

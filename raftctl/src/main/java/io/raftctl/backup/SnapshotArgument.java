@@ -34,7 +34,7 @@ public final class SnapshotArgument {
         return !InputFile.isStream(path) && Files.isDirectory(path) ? path : null;
     }
 
-    /** Replaces a directory with the newest intact backup in it. */
+    /** Replaces a directory with the newest backup in it. */
     public void resolveDirectory(Globals globals) {
         if (directory() != null) {
             path = SavedBackup.newestIn(path, globals);

@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
+import io.raftd.client.Login;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
 
@@ -66,6 +67,11 @@ public final class Clients {
     public ClusterClient at(List<Endpoint> addresses) {
         return watchedClient(
                 reach(addresses, globals.timeout(Globals.REQUEST_TIMEOUT)), new ClusterMemory());
+    }
+
+    /** Creates a client that logs in as this user instead of the command line's. */
+    public ClusterClient as(Login login) {
+        return watchedClient(reach(Globals.STALL_TIMEOUT).withLogin(login), connection.memory());
     }
 
     /** Creates a client for transactions, locks and watches. */

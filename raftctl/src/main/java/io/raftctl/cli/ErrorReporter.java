@@ -33,6 +33,9 @@ record ErrorReporter(Globals globals) {
         } else if (failure.next().contains(GeneralSteps.CHECK_ENDPOINTS)) {
             failure = withSourceOfEndpoints(failure);
         }
+        if (verb.userObject() instanceof Verb failed) {
+            failed.failed(failure);
+        }
         return report(failure);
     }
 

@@ -57,6 +57,13 @@ public final class OutputFiles {
 
     /** Returns the failure for a file that cannot be written. */
     public static Failure failed(Path target, IOException e) {
+        if (e instanceof AtomicFile.NotDurableException) {
+            return new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "wrote " + target + ", but cannot fsync its directory: "
+                                    + e.getMessage())
+                    .withNext("check that disk; the file may not survive a power failure");
+        }
         return e instanceof ClosedByInterruptException
                 ? new Failure(ErrorCode.INTERRUPTED, "interrupted")
                 : new Failure(

@@ -30,6 +30,9 @@ public abstract class Verb {
         return List.of();
     }
 
+    /** Called before an error is reported, also if the verb's command line is invalid. */
+    protected void failed(Failure failure) {}
+
     /**
      * Returns the global options of the command line. Do not call this method from a constructor,
      * because the options are not set yet.

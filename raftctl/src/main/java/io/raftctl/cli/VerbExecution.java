@@ -74,7 +74,7 @@ final class VerbExecution {
         } catch (Exception e) {
             return new ErrorReporter(globals).report(verb.getCommandSpec(), e);
         } catch (OutOfMemoryError e) {
-            return new ErrorReporter(globals).report(outOfMemory());
+            return new ErrorReporter(globals).report(verb.getCommandSpec(), outOfMemory());
         } finally {
             globals.invocation().ifInterrupted(null);
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.offline.Expiry;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
@@ -23,10 +24,14 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
@@ -39,10 +44,30 @@ import java.util.zip.CRC32C;
  * heap.
  */
 final class ImportFile implements Closeable {
+    /** The field with the deadline of an expiring key. */
+    static final String EXPIRES_AT = "expiresAt";
+
+    /** The field of the line with which a failed export ends. */
+    static final String FAILED = "exportFailed";
+
+    private static final Set<String> FIELDS =
+            Set.of("key", "keyBase64", "value", "valueBase64", EXPIRES_AT);
+
+    /** The numbers that raftctl prints with a key, and that an import has no use for. */
+    private static final Set<String> IGNORED =
+            Set.of("schema", "createRevision", "modRevision", "version", "revision");
+
+    private static final String FORMAT =
+            "write one object on each line: {\"key\":\"port\",\"value\":\"80\"}";
+    private static final String BASE64 =
+            "what the file has in Base64 belongs in keyBase64 or valueBase64";
+
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final InputFile input;
     private final Path scratch;
+
+    /** The writes. In place of a time to live, they have their deadline. */
     private final FileChannel spool;
 
     /** The number of the last line of each key that may be repeated. */
@@ -50,6 +75,11 @@ final class ImportFile implements Closeable {
 
     private long lines;
     private long superseded;
+
+    /** Decides which keys have expired, so that all passes agree on that. */
+    private final long startMs = System.currentTimeMillis();
+
+    private long expired;
     private int largestBytes;
     private String largest = "";
 
@@ -79,10 +109,15 @@ final class ImportFile implements Closeable {
                     out.writeMessageNoTag(put);
                     hashes.add(hash(put));
                     lines++;
+                    expired += hasExpired(put) ? 1 : 0;
                 }
             }
             out.flush();
             findRepeatedKeys(hashes.build().sorted().toArray());
+            if (expired > 0 && superseded > 0) {
+                expired = 0;
+                forEachKey(put -> expired += hasExpired(put) ? 1 : 0);
+            }
         } catch (IOException e) {
             throw input.unreadable("JSON lines", e);
         }
@@ -151,6 +186,7 @@ final class ImportFile implements Closeable {
     private static Txn.Put parse(String line, String place) {
         try {
             JsonFields fields = JsonFields.of(line);
+            checkFields(fields, place);
             ByteString key = bytes(fields, "key", place);
             if (key.isEmpty() || key.size() > KvCommand.MAX_KEY) {
                 throw Failure.usage(place + "the key has " + key.size() + " bytes")
@@ -161,24 +197,56 @@ final class ImportFile implements Closeable {
                                 place + "'" + key.toStringUtf8() + "' would hold a lock for ever")
                         .withNext("remove the line");
             }
-            return Txn.Put.newBuilder()
-                    .setKey(key)
-                    .setValue(bytes(fields, "value", place))
-                    .build();
+            Txn.Put.Builder put =
+                    Txn.Put.newBuilder().setKey(key).setValue(bytes(fields, "value", place));
+            String deadline = fields.has(EXPIRES_AT) ? fields.stringOrNull(EXPIRES_AT) : null;
+            return (deadline == null ? put : put.setTtlMs(deadlineMs(deadline, place))).build();
         } catch (IllegalArgumentException e) {
             throw malformed(line.strip(), String.valueOf(e.getMessage()), place);
         }
+    }
+
+    /** Refuses the records of other programs, whose keys and values may mean something else. */
+    private static void checkFields(JsonFields fields, String place) {
+        if (fields.has(FAILED)) {
+            throw new Failure(
+                            ErrorCode.FAILED,
+                            place + "the export has failed, so nothing is imported")
+                    .withDetails(List.of(fields.string(FAILED)))
+                    .withNext("remove the cause, and export again");
+        }
+        for (String name : fields.names()) {
+            if (IGNORED.contains(name)) {
+                fields.numberOrNull(name);
+            } else if (!FIELDS.contains(name)) {
+                throw Failure.usage(place + "the field '" + name + "' is unknown")
+                        .withNext(FORMAT, BASE64);
+            }
+        }
+    }
+
+    private static long deadlineMs(String text, String place) {
+        try {
+            return Math.max(0, Instant.parse(text).toEpochMilli());
+        } catch (DateTimeException | ArithmeticException e) {
+            throw Failure.usage(place + "'" + text + "' in " + EXPIRES_AT + " is not a time")
+                    .withNext("write a time such as 2030-01-31T12:00:00Z");
+        }
+    }
+
+    private boolean hasExpired(Txn.Put put) {
+        return put.hasTtlMs() && put.getTtlMs() <= startMs;
     }
 
     /** Names the usual ways in which a file of JSON differs from a file of JSON lines. */
     private static Failure malformed(String line, String problem, String place) {
         if (line.startsWith("[")) {
             return Failure.usage(place + "the file holds a JSON array, not one object on each line")
-                    .withNext("jq -c '.[]' FILE | raftctl kv import -");
+                    .withNext(FORMAT, BASE64);
         }
         if (line.equals("{")) {
             return Failure.usage(place + "the object is spread over several lines")
-                    .withNext("jq -c . FILE | raftctl kv import -");
+                    .withNext(FORMAT, BASE64);
         }
         if (line.endsWith(",")) {
             return Failure.usage(place + "the line ends with a comma")
@@ -188,8 +256,7 @@ final class ImportFile implements Closeable {
             return Failure.usage(place + "the last field is followed by a comma")
                     .withNext("remove the comma");
         }
-        return Failure.usage(place + problem)
-                .withNext("write one object on each line: {\"key\":\"port\",\"value\":\"80\"}");
+        return Failure.usage(place + problem).withNext(FORMAT);
     }
 
     /**
@@ -216,7 +283,12 @@ final class ImportFile implements Closeable {
     }
 
     long keys() {
-        return lines - superseded;
+        return lines - superseded - expired;
+    }
+
+    /** Returns the number of keys that are left out, because their deadline has passed. */
+    long expired() {
+        return expired;
     }
 
     /**
@@ -224,6 +296,15 @@ final class ImportFile implements Closeable {
      * counts.
      */
     void forEach(Consumer<Txn.Put> consumer) throws IOException {
+        forEachKey(put -> {
+            if (!hasExpired(put)) {
+                consumer.accept(
+                        put.hasTtlMs() ? Expiry.until(put.getTtlMs(), put.toBuilder()) : put);
+            }
+        });
+    }
+
+    private void forEachKey(Consumer<Txn.Put> consumer) throws IOException {
         forEachLine((put, line) -> {
             if (lastLines.getOrDefault(put.getKey(), line) == line) {
                 consumer.accept(put);

@@ -3,20 +3,29 @@ package io.raftctl.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftctl.backup.BackupKeys;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyTally;
 import io.raftctl.cluster.PinnedRange;
+import io.raftctl.cluster.Store;
+import io.raftctl.offline.Expiry;
+import io.raftctl.offline.RewindableFile;
+import io.raftctl.output.Json;
+import io.raftctl.output.Output;
 import io.raftd.client.ClusterClient;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +37,23 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
     private String prefix = "";
     private @Nullable Long at;
     private long exported;
-    private long expiring;
+
+    /**
+     * Whether the last line lacks its end. That is held back until more follows or all is done, so
+     * that even the output of a killed process is no valid input.
+     */
+    private boolean lineIsOpen;
+
+    private final KeyTally leftOut = new KeyTally();
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
                 "Print keys as JSON lines",
-                "All keys are read at one revision. Keys that expire, such as locks,"
-                        + " are left out. The output is complete only if the exit code is 0."
+                "All keys are read at one revision. The line of an expiring key has its"
+                        + " deadline in 'expiresAt'. Locks are left out."
                         + " 'raftctl kv import' reads this format.",
+                "If the export fails, its last line says so, and the import refuses it.",
                 SnapshotOption.HELP
                         + " It does so before it prints any key, so input from a pipe is first"
                         + " copied to TMPDIR (default /tmp).");
@@ -61,11 +78,18 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         snapshot.checkAbsent(false, at);
         KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
         Path path = snapshot.path();
-        long revision = path == null
-                ? exportCluster(range)
-                : BackupKeys.readVerified(
-                        globals(), path, backup -> export(backup.keys(range), backup::revision));
-        if (exported + expiring == 0) {
+        long revision;
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts) {
+            revision = path == null
+                    ? exportCluster(range)
+                    : BackupKeys.readVerified(
+                            globals(),
+                            path,
+                            backup -> export(
+                                    backup.keys(range), backup::revision, backup::deadlineMs));
+        }
+        if (exported + leftOut.count() == 0) {
             KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
         }
         if (!globals().format().isJson()) {
@@ -73,11 +97,24 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                     .say("Exported " + Phrases.count(exported, "key")
                             + (prefix.isEmpty() ? "" : " with the prefix '" + prefix + "'")
                             + " at revision " + revision
-                            + (expiring == 0
+                            + (leftOut.count() == 0
                                     ? ""
-                                    : "; left out " + Phrases.count(expiring, "expiring key")));
+                                    : "; left out as locks or expired: " + leftOut));
         }
         return 0;
+    }
+
+    /** Ends the output with a line that no import accepts, because a pipe hides the exit code. */
+    @Override
+    protected void failed(Failure failure) {
+        if (!globals().console().isTerminal("STDOUT")) {
+            PrintStream out = new PrintStream(globals().console().out(), true, UTF_8);
+            // A PrintStream ignores a closed pipe, in which case nobody is left to tell.
+            out.print((lineIsOpen ? "}\n" : "")
+                    + Json.object(json -> json.put(ImportFile.FAILED, failure.getMessage()))
+                    + "\n");
+            out.flush();
+        }
     }
 
     private long exportCluster(KeyRange range) {
@@ -90,29 +127,54 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 meter.accept(page.getSerializedSize());
                 return page;
             });
-            return export(pinned.keys(range), pinned::revision);
+            LiveDeadlines deadlines = new LiveDeadlines(
+                    Store.of(client), RewindableFile.scratch(globals().console().environment()));
+            return export(pinned.keys(range), pinned::revision, deadlines::of);
         }
     }
 
     /** Prints all keys, and returns their revision. */
-    private long export(KeyCursor<io.raftd.protocol.wire.KeyValue> keys, LongSupplier revision) {
+    private long export(
+            KeyCursor<io.raftd.protocol.wire.KeyValue> keys,
+            LongSupplier revision,
+            ToLongFunction<io.raftd.protocol.wire.KeyValue> deadlines) {
+        Output out = globals().output();
         while (keys.hasNextPage()) {
-            print(keys.nextPage(), revision.getAsLong());
+            try {
+                for (var item : keys.nextPage()) {
+                    print(item, revision.getAsLong(), deadlines);
+                }
+            } finally {
+                out.flush();
+            }
+        }
+        if (lineIsOpen) {
+            out.write("}\n");
+            out.flush();
+            lineIsOpen = false;
         }
         return revision.getAsLong();
     }
 
-    private void print(List<io.raftd.protocol.wire.KeyValue> page, long revision) {
-        for (var item : page) {
-            if (item.getLease() == 0) {
-                globals()
-                        .output()
-                        .writeJson(json -> KeyValue.json(json, KeyValue.of(item, revision)));
-                exported++;
-            } else {
-                expiring++;
-            }
+    private void print(
+            io.raftd.protocol.wire.KeyValue item,
+            long revision,
+            ToLongFunction<io.raftd.protocol.wire.KeyValue> deadlines) {
+        boolean expires = item.getLease() != 0;
+        long deadlineMs = !expires || Expiry.isLock(item.getKey().toByteArray(), item.getLease())
+                ? 0
+                : deadlines.applyAsLong(item);
+        if (expires && deadlineMs <= System.currentTimeMillis()) {
+            leftOut.add(item.getKey());
+            return;
         }
-        globals().output().flush();
+        globals().output().writeUnclosedJson(lineIsOpen ? "}\n" : "", json -> {
+            KeyValue.json(json, KeyValue.of(item, revision));
+            if (expires) {
+                json.time(ImportFile.EXPIRES_AT, deadlineMs);
+            }
+        });
+        lineIsOpen = true;
+        exported++;
     }
 }

@@ -46,7 +46,8 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Import keys from a file of JSON lines",
                 "Each line is an object with 'key' and 'value', or with 'keyBase64' and"
-                        + " 'valueBase64'. The whole file is checked before the first write. The"
+                        + " 'valueBase64'. With 'expiresAt', the key expires at that time. Other"
+                        + " fields than those of 'raftctl kv export' are refused. The whole file is checked before the first write. The"
                         + " command asks for confirmation before it replaces a value. It never"
                         + " deletes a key. If a key is repeated, its last line counts.",
                 "A large file is imported in several writes. If the import stops partway,"
@@ -76,7 +77,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                         input, RewindableFile.scratch(globals().console().environment()));
                 ClusterClient client = globals().clients().forBulk()) {
             file.load();
-            if (file.keys() == 0) {
+            if (file.expired() > 0) {
+                globals().say("Left out " + Phrases.count(file.expired(), "expired key"));
+            } else if (file.keys() == 0) {
                 globals().say(input.name() + " is empty, so there is nothing to import");
             }
             Pass planned = new Pass(client);
@@ -233,7 +236,11 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                     .addCompares(KvRequests.comparedWithZero(
                             key, Txn.Compare.Target.VERSION, Txn.Compare.Relation.GREATER))
                     .addCompares(KvRequests.comparedWithZero(
-                            key, Txn.Compare.Target.LEASE, Txn.Compare.Relation.EQUAL))
+                            key,
+                            Txn.Compare.Target.LEASE,
+                            put.hasTtlMs()
+                                    ? Txn.Compare.Relation.NOT_EQUAL
+                                    : Txn.Compare.Relation.EQUAL))
                     .addCompares(KvRequests.hasValue(key, put.getValue()));
             return Txn.Op.newBuilder().setTxn(check).build();
         }

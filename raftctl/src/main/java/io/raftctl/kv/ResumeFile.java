@@ -166,7 +166,7 @@ final class ResumeFile implements Closeable {
      */
     void renamed(WatchPlace place) {
         try {
-            AtomicFile.fsync(AtomicFile.directory(path));
+            AtomicFile.fsyncDirectory(AtomicFile.directory(path));
         } catch (IOException e) {
             throw failed(path, e);
         }

@@ -76,7 +76,10 @@ public final class BoltFile {
         if (metas.isEmpty()
                 && (size < START_BYTES || !startsLike(read(0, START_BYTES).array()))) {
             throw new DamageException(
-                    name + (size == 0 ? " is empty" : " is not a backup of etcd"),
+                    name
+                            + (size == 0
+                                    ? " is empty"
+                                    : " is not a backup of etcd, or must be uncompressed first"),
                     List.of(),
                     "name a file from 'etcdctl snapshot save', or etcd's member/snap/db",
                     "for a backup of raftd, use 'raftctl snapshot restore'");

@@ -1,6 +1,5 @@
 package io.raftctl.offline;
 
-import io.raftd.kv.KeyValueStore;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
@@ -26,12 +25,6 @@ import java.util.UUID;
  */
 public record NewCluster(String id, String disk) {
     private static final int MAX_PID_DIGITS = 10;
-
-    /**
-     * The default amount that is added to the snapshot's revision to get the revision at which the
-     * new cluster starts.
-     */
-    public static final long DEFAULT_BUMP = KeyValueStore.SKIPPED_REVISIONS;
 
     /**
      * Checks that a directory is absent or empty.

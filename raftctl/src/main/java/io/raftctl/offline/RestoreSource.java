@@ -1,54 +1,108 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.kv.command.Item;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A verified snapshot file that is being restored into a running cluster. This class reads the
- * file's keys in batches that can be sent to the cluster.
+ * A verified snapshot file that is being restored into a running cluster. It reads the file's keys
+ * again for each step of the restore.
  */
 public final class RestoreSource {
-    private final RewindableFile file;
-    private final Contents contents;
-    private final RestoreTotals totals;
+    /** Receives the keys of the file in their order. */
+    public interface Visitor {
+        default void permanent(Item item) {}
 
-    private RestoreSource(RewindableFile file, Contents contents, RestoreTotals totals) {
+        default void expiring(Item item, long deadlineMs) {}
+
+        /** Receives a key that is not restored, because it is a lock or has expired. */
+        default void skipped(Item item) {}
+    }
+
+    private final RewindableFile file;
+    private final SnapshotFile verified;
+    private final Contents contents;
+    private final RestoreTotals totals = new RestoreTotals();
+
+    /** Decides which keys have expired, so that all steps agree on that. */
+    private final long startMs = System.currentTimeMillis();
+
+    private long expiringKeys;
+
+    private RestoreSource(RewindableFile file, Path scratch) throws IOException {
         this.file = file;
-        this.contents = contents;
-        this.totals = totals;
+        verified = SnapshotFile.open(file.input().name(), file.rewind(), new LeaseTimes(scratch));
+        contents = visit(verified, new Visitor() {
+            @Override
+            public void permanent(Item item) {
+                totals.add(item.key(), item.value());
+            }
+
+            @Override
+            public void expiring(Item item, long deadlineMs) {
+                expiringKeys++;
+            }
+        });
     }
 
     /**
      * Reads and verifies the whole file in constant memory.
      *
+     * @param scratch the directory for temporary files
      * @throws DamageException if the file is corrupt
      * @throws DirectoryException if the file is unreadable
      */
-    public static RestoreSource read(RewindableFile file) {
-        RestoreTotals totals = new RestoreTotals();
-        Contents contents = SnapshotFile.read(file, item -> {
+    public static RestoreSource read(RewindableFile file, Path scratch) {
+        try {
+            return new RestoreSource(file, scratch);
+        } catch (IOException e) {
+            throw file.input().unreadable(SnapshotFile.KIND, e);
+        }
+    }
+
+    private Contents visit(SnapshotFile snapshot, Visitor visitor) throws IOException {
+        for (Item item = snapshot.next(); item != null; item = snapshot.next()) {
             if (item.lease() == 0) {
-                totals.add(item.key(), item.value());
+                visitor.permanent(item);
+                continue;
             }
-        });
-        return new RestoreSource(file, contents, totals);
+            long deadlineMs = verified.deadlineMs(item.lease(), startMs);
+            if (deadlineMs <= startMs || Expiry.isLock(item.key(), item.lease())) {
+                visitor.skipped(item);
+            } else {
+                visitor.expiring(item, deadlineMs);
+            }
+        }
+        return snapshot.end();
     }
 
     public Contents contents() {
         return contents;
     }
 
-    /** Returns the number of keys to restore, which excludes expiring keys (keys with a lease). */
-    public long keys() {
-        return totals.items();
+    public Accounts accounts() {
+        return verified.accounts();
     }
 
-    /** Returns the size of all keys and values, plus a fixed overhead per key. */
+    /** Returns the number of keys to restore. */
+    public long keys() {
+        return totals.items() + expiringKeys;
+    }
+
+    /** Returns how many of those keys expire. */
+    public long expiringKeys() {
+        return expiringKeys;
+    }
+
+    /** Returns the size of the permanent keys and their values, plus a fixed overhead per key. */
     public long bytes() {
         return totals.bytes();
     }
@@ -64,28 +118,31 @@ public final class RestoreSource {
     }
 
     /**
-     * Reads the file again and passes all keys to the consumer, in batches that a cluster accepts.
+     * Reads the file again.
      *
      * @throws DamageException if the file has changed since it was verified
      * @throws DirectoryException if the file is unreadable
      */
-    public void forEachBatch(Consumer<List<Pair>> consumer) {
-        forEachBatch(consumer, key -> {});
+    public void forEach(Visitor visitor) {
+        try {
+            if (!visit(SnapshotFile.open(file.input().name(), file.rewind()), visitor)
+                    .equals(contents)) {
+                throw file.modified();
+            }
+        } catch (IOException e) {
+            throw file.input().unreadable(SnapshotFile.KIND, e);
+        }
     }
 
-    /** Also passes the keys that no batch has, because they expire. */
-    public void forEachBatch(Consumer<List<Pair>> consumer, Consumer<byte[]> expiring) {
+    /** Passes on the permanent keys, in batches that a cluster accepts. */
+    public void forEachBatch(Consumer<List<Pair>> consumer) {
         RestoreBatches batches = new RestoreBatches(consumer);
-        Contents again = SnapshotFile.read(file, item -> {
-            if (item.lease() == 0) {
+        forEach(new Visitor() {
+            @Override
+            public void permanent(Item item) {
                 batches.add(new Pair(item.key(), item.value()));
-            } else {
-                expiring.accept(item.key());
             }
         });
-        if (!again.equals(contents)) {
-            throw file.modified();
-        }
         batches.flush();
     }
 }

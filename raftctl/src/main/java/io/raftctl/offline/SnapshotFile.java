@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.StateReader;
 import io.raftd.kv.StateSummary;
 import io.raftd.kv.command.Item;
@@ -15,11 +16,11 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.util.Arrays;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotFile {
     public static final String KIND = "snapshot";
 
-    private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
     private static final String ANOTHER_COPY = "copy the file again, or use another backup";
 
     /** A member of the cluster at the snapshot's index. */
@@ -74,6 +74,7 @@ public final class SnapshotFile {
     private final SnapshotReader reader;
     private final StateReader state;
     private @Nullable StateSummary summary;
+    private @Nullable LeaseTimes leases;
 
     private SnapshotFile(String name, InputStream in, Parser<StateReader> opener)
             throws IOException {
@@ -104,19 +105,6 @@ public final class SnapshotFile {
         }
     }
 
-    /** Works like {@link #read(InputFile)}, and passes each key to {@code items}. */
-    static Contents read(RewindableFile file, Consumer<Item> items) {
-        try {
-            SnapshotFile snapshot = open(file.input().name(), file.rewind());
-            for (Item item = snapshot.next(); item != null; item = snapshot.next()) {
-                items.accept(item);
-            }
-            return snapshot.end();
-        } catch (IOException e) {
-            throw file.input().unreadable(KIND, e);
-        }
-    }
-
     /**
      * Works like {@link #read(InputFile)}, but reads from a stream.
      *
@@ -132,6 +120,28 @@ public final class SnapshotFile {
         return open(name, in, StateReader::open);
     }
 
+    /** Also notes what {@link #deadlineMs} needs, in an empty table. */
+    public static SnapshotFile open(String name, InputStream in, LeaseTimes leases)
+            throws IOException {
+        try {
+            SnapshotFile file =
+                    open(name, in, state -> StateReader.openWithLeases(state, leases::add));
+            file.leases = leases;
+            return file;
+        } finally {
+            leases.seal();
+        }
+    }
+
+    /** Returns the header of a file, or null if it does not start with a valid one. */
+    public static @Nullable SnapshotHeader header(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new SnapshotReader(in).header();
+        } catch (DamagedSnapshotException e) {
+            return null;
+        }
+    }
+
     /** Works like {@link #open(String, InputStream)}, but {@code opener} begins the state. */
     static SnapshotFile open(String name, InputStream in, Parser<StateReader> opener)
             throws IOException {
@@ -140,12 +150,6 @@ public final class SnapshotFile {
         peeked.unread(start);
         if (start.length == 0) {
             throw new DamageException(name + " is empty", List.of(), ANOTHER_COPY);
-        }
-        if (Arrays.equals(Arrays.copyOf(start, GZIP_MAGIC.length), GZIP_MAGIC)) {
-            throw new DamageException(
-                    name + " is compressed with gzip",
-                    List.of(),
-                    "pipe it through gunzip, and give - as the file");
         }
         if (BoltFile.startsLike(start)) {
             throw new DamageException(
@@ -164,7 +168,13 @@ public final class SnapshotFile {
         try {
             return new SnapshotFile(name, peeked, opener);
         } catch (DamagedSnapshotException e) {
-            throw damaged(name, e);
+            if (SnapshotHeader.matchesMagic(start, start.length)) {
+                throw damaged(name, e);
+            }
+            throw new DamageException(
+                    name + " is not a backup, or must be uncompressed first",
+                    damaged(name, e).details(),
+                    "if it is compressed or encrypted, unpack it and give the result");
         }
     }
 
@@ -182,6 +192,22 @@ public final class SnapshotFile {
     /** Returns the store's revision. */
     public long revision() {
         return state.revision();
+    }
+
+    /**
+     * Returns when a lease ends unless it is renewed, in milliseconds since 1970. The time since
+     * the file's last entry counts.
+     */
+    public long deadlineMs(long lease, long nowMs) {
+        Long remainingMs = Objects.requireNonNull(leases).get(lease);
+        return remainingMs == null
+                ? 0
+                : Math.min(nowMs, header().point().wallTimeMs()) + remainingMs;
+    }
+
+    /** Returns the users and roles. */
+    Accounts accounts() {
+        return state.accounts();
     }
 
     /** Returns the next key in byte order, or null after the last one. */

@@ -24,8 +24,9 @@ public final class StoppedArchive extends ArchiveFiles implements Closeable {
     private final DataFiles files;
     private final OfflineReplica replica;
 
-    private StoppedArchive(Path directory, DataFiles files, OfflineReplica replica) {
-        super(directory, files, replica.identity().node(), replica.committedIndex());
+    private StoppedArchive(
+            Path directory, DataFiles files, OfflineReplica replica, long lastIndex) {
+        super(directory, files, replica.identity().node(), lastIndex);
         this.directory = directory;
         this.files = files;
         this.replica = replica;
@@ -37,12 +38,27 @@ public final class StoppedArchive extends ArchiveFiles implements Closeable {
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
     public static StoppedArchive open(Path directory, ByteMeters meters) {
+        return open(directory, meters, false);
+    }
+
+    /**
+     * Also reads the entries that are not known to be committed. They may have been acknowledged,
+     * because a node stores its commit index late and without an fsync.
+     */
+    public static StoppedArchive withWholeLog(Path directory, ByteMeters meters) {
+        return open(directory, meters, true);
+    }
+
+    private static StoppedArchive open(Path directory, ByteMeters meters, boolean whole) {
         StoppedDirectory.checkIsDataDirectory(directory);
         return StoppedDirectory.translated(directory, () -> {
             DiskFiles files = StoppedDirectory.openToRead(directory, meters);
             try {
                 DataFiles usable = StartPreview.of(files);
-                return new StoppedArchive(directory, usable, OfflineReplica.read(usable));
+                OfflineReplica replica = OfflineReplica.read(usable);
+                SnapshotPoint end = replica.end();
+                long last = whole && end != null ? end.index() : replica.committedIndex();
+                return new StoppedArchive(directory, usable, replica, last);
             } catch (IOException | RuntimeException e) {
                 files.close();
                 throw e;
@@ -62,12 +78,6 @@ public final class StoppedArchive extends ArchiveFiles implements Closeable {
     /** Returns the first index of the log that the node itself uses. */
     public long logStart() {
         return replica.firstIndex();
-    }
-
-    /** Returns how many entries follow the last one that is known to be committed. */
-    public long unconfirmedEntries() {
-        SnapshotPoint end = replica.end();
-        return end == null ? 0 : end.index() - replica.committedIndex();
     }
 
     /** Returns the damage that keeps the node from starting, or null if there is none. */

@@ -33,6 +33,10 @@ public final class JsonFields {
         }
     }
 
+    public Set<String> names() {
+        return object.keySet();
+    }
+
     public boolean has(String name) {
         return object.has(name);
     }

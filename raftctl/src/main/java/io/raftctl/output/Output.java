@@ -95,6 +95,21 @@ public final class Output {
         write("\n");
     }
 
+    /**
+     * Writes {@code start} and a JSON object without its closing brace. The buffer is never passed
+     * on between the two.
+     */
+    public void writeUnclosedJson(String start, Consumer<Json> members) {
+        StringBuilder held = new StringBuilder(start);
+        Json.object(members, piece -> {
+            held.append(piece);
+            int end = held.length()
+                    - (held.length() > 0 && held.charAt(held.length() - 1) == '}' ? 1 : 0);
+            write(held.substring(0, end));
+            held.delete(0, end);
+        });
+    }
+
     /** Writes raw bytes without flushing. */
     public void write(byte[] bytes) {
         beforeWriting.run();

@@ -3,11 +3,13 @@ package io.raftctl.recover;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.Directories;
 import io.raftctl.offline.DirectoryException;
+import io.raftctl.offline.StartRevision;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftctl.recover.Survivor.Position;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
@@ -317,8 +319,12 @@ final class RecoverApply implements AutoCloseable {
 
     private StateMachine replayed(DataFiles old) {
         try {
-            StateMachine state = Objects.requireNonNull(replica).replay(old, new KeyValueStore());
-            return ((KeyValueStore) state).forNewCluster();
+            OfflineReplica found = Objects.requireNonNull(replica);
+            KeyValueStore state = (KeyValueStore) found.replay(old, new KeyValueStore());
+            long saved = ((StoreReader) state.query(StoreReader.QUERY)).revision();
+            long savedAtMs = Objects.requireNonNull(found.end()).wallTimeMs();
+            long start = StartRevision.of(saved, savedAtMs, null, System.currentTimeMillis());
+            return state.forNewCluster(start - saved);
         } catch (IllegalStateException e) {
             throw new DamageException(
                     "cannot replay the log in " + dataDir,

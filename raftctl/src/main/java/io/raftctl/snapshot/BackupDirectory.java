@@ -34,7 +34,6 @@ final class BackupDirectory {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-    private static final String TIME_PATTERN = "\\d{8}T\\d{6}\\.\\d{3}Z";
 
     /**
      * If a temporary file has not changed for this long, it is assumed to be left over from a
@@ -142,7 +141,7 @@ final class BackupDirectory {
     }
 
     private List<Path> newestFirst(String ending) throws IOException {
-        Pattern name = Pattern.compile("raftd-" + TIME_PATTERN + Pattern.quote(suffix) + ending);
+        Pattern name = Pattern.compile(SavedBackup.DATED_NAME + Pattern.quote(suffix) + ending);
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(
                             file -> name.matcher(file.getFileName().toString()).matches())

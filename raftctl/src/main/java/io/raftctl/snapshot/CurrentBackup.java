@@ -118,7 +118,7 @@ final class CurrentBackup {
                 requireSame(Sha256.hexOf(in), contents.checksum());
                 return contents;
             });
-            file.publish();
+            BackupFile.publish(globals, file, target, contents);
             return contents;
         } catch (IOException e) {
             throw errors.apply(e);

@@ -10,6 +10,7 @@ import io.raftctl.offline.NewClusterSource;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StartAdvice;
+import io.raftctl.offline.StartRevision;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
@@ -38,7 +39,7 @@ final class OfflineRestore {
      * @param directory the data directory, which must be absent or empty
      * @param listen the address at which other nodes will reach the voter
      * @param config the voter's configuration file, or null
-     * @param bump the amount to add to the file's revision to get the cluster's starting revision
+     * @param bump the value of --bump-revision, or null
      */
     record Arguments(
             SnapshotArgument file,
@@ -46,7 +47,7 @@ final class OfflineRestore {
             String id,
             String listen,
             @Nullable Path config,
-            long bump,
+            @Nullable Long bump,
             boolean dryRun) {}
 
     /** Verifies the file, asks for confirmation, creates the directory, and prints the result. */
@@ -57,15 +58,18 @@ final class OfflineRestore {
             Contents contents = source.contents();
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];
+            long[] start = {StartRevision.of(contents, args.bump)};
             ChangePlan plan = new ChangePlan(
                     "Create a new cluster in " + args.directory + "?",
                     consequences(args, address, contents));
-            plan.carryOut(
-                    globals,
-                    args.dryRun,
-                    () -> created[0] =
-                            NewCluster.create(source, args.bump, args.directory, args.id, address));
-            globals.output().print(new Report(args, address, file.input(), contents, created[0]));
+            plan.carryOut(globals, args.dryRun, () -> {
+                // The question may have been open while another cluster was created.
+                start[0] = StartRevision.of(contents, args.bump);
+                long skipped = start[0] - contents.revision();
+                created[0] = NewCluster.create(source, skipped, args.directory, args.id, address);
+            });
+            globals.output()
+                    .print(new Report(args, address, file.input(), contents, start[0], created[0]));
         }
     }
 
@@ -73,19 +77,7 @@ final class OfflineRestore {
         return List.of(
                 "Now    " + args.directory + " has no data",
                 "After  " + RestoreDocument.state(contents.keys(), contents),
-                "       " + args.id + " (" + address + ") is the only voter of a new cluster",
-                bumpAdvice(args));
-    }
-
-    /**
-     * Returns advice about {@code --bump-revision}. Lock tokens are revisions, so the new cluster
-     * must start above the revisions of any cluster that was created since the file was saved.
-     * raftctl cannot detect such clusters, so the operator must choose the value.
-     */
-    private static String bumpAdvice(Arguments args) {
-        return args.bump == NewCluster.DEFAULT_BUMP
-                ? RestoreDocument.BUMP_WARNING
-                : "Revisions jump by " + args.bump + "; use a larger --bump-revision next time";
+                "       " + args.id + " (" + address + ") is the only voter of a new cluster");
     }
 
     private static String checked(Arguments args) {
@@ -104,6 +96,7 @@ final class OfflineRestore {
             String address,
             InputFile file,
             Contents contents,
+            long startRevision,
             @Nullable NewCluster created)
             implements Document {
         @Override
@@ -114,7 +107,6 @@ final class OfflineRestore {
             }
             page.line("Created cluster " + created.id().substring(0, 8) + " with "
                     + Phrases.count(contents.keys(), "key") + " from " + file.name());
-            page.line(bumpAdvice(args));
             StartAdvice advice = new StartAdvice(address);
             page.next(advice.withReminder(List.of(
                     advice.start(args.id, args.directory)
@@ -142,7 +134,7 @@ final class OfflineRestore {
                     .put("keys", contents.keys())
                     .put("sessions", contents.sessions())
                     .put("revision", contents.revision())
-                    .put("startRevision", contents.revision() + args.bump);
+                    .put("startRevision", startRevision);
         }
     }
 }

@@ -1,26 +1,37 @@
 package io.raftctl.snapshot;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.raftctl.backup.RestoreSteps;
 import io.raftctl.backup.SnapshotTimeouts;
 import io.raftctl.backup.TransferMeter;
+import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.cluster.Store;
+import io.raftctl.cluster.WideTxn;
+import io.raftctl.cluster.WriteBatches;
+import io.raftctl.offline.Expiry;
 import io.raftctl.offline.InputFile;
-import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
+import io.raftctl.offline.StartRevision;
+import io.raftd.client.ClusterClient;
 import io.raftd.client.view.ClusterView;
+import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Restoring;
 import io.raftd.protocol.wire.Scan;
+import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -37,11 +48,13 @@ final class OnlineRestore {
     private final Globals globals;
     private final SnapshotTimeouts timeouts;
     private final InputFile file;
+    private final RestoreGuard guard;
 
-    OnlineRestore(Globals globals, SnapshotTimeouts timeouts, InputFile file) {
+    OnlineRestore(Globals globals, SnapshotTimeouts timeouts, InputFile file, RestoreGuard guard) {
         this.globals = globals;
         this.timeouts = timeouts;
         this.file = file;
+        this.guard = guard;
     }
 
     /**
@@ -60,6 +73,7 @@ final class OnlineRestore {
         try (ClusterProbe probe = new ClusterProbe(globals)) {
             ClusterView view = view(probe);
             RestoreDocument plan = plan(probe, view, source, bump);
+            guard.check(probe.client(), plan.keysBefore(), plan.accounts());
             if (dryRun) {
                 return plan;
             }
@@ -67,11 +81,7 @@ final class OnlineRestore {
                     .ask(
                             "Replace all keys of the cluster? Every later change is lost.",
                             plan.consequences().toArray(String[]::new));
-            long revision = restore(probe, plan, mayHaveWatches(view));
-            if (plan.jumpTo() != null && !globals.format().isJson()) {
-                globals.say(RestoreDocument.BUMP_WARNING);
-            }
-            globals.invocation().changed();
+            long revision = restore(probe.client(), plan, mayHaveWatches(view));
             plan.accounts().lines().forEach(globals::warn);
             return new RestoreDocument(
                     plan.file(),
@@ -99,11 +109,11 @@ final class OnlineRestore {
         boolean jumps = bump != null
                 || saved > now.getRevision()
                 || !source.contents().clusterId().equals(cluster.toString());
-        long least = saved + (bump == null ? NewCluster.DEFAULT_BUMP : bump);
+        long least = StartRevision.of(source.contents(), bump);
         return new RestoreDocument(
                 file,
                 source,
-                SkippedAccounts.of(source.contents(), probe.client(), globals),
+                RestoredAccounts.ofWhole(source.contents(), probe.client(), view),
                 cluster.toString(),
                 now.getKeys(),
                 now.getRevision(),
@@ -130,16 +140,24 @@ final class OnlineRestore {
         }
     }
 
-    /**
-     * Uploads the keys, commits the restore, and returns the revision of the restored keys. The
-     * restore is aborted if a failure or an interrupt occurs before the commit.
-     */
-    private long restore(ClusterProbe probe, RestoreDocument plan, boolean watched) {
-        RestoreSource source = plan.source();
-        RestoreSteps steps = new RestoreSteps("restore", probe.client(), timeouts.begin(globals));
+    /** Restores the users and the keys, and returns the revision of the permanent keys. */
+    private long restore(ClusterClient client, RestoreDocument plan, boolean watched) {
         Interrupts interrupts = Interrupts.ofThisThread();
-        try (interrupts;
-                ProgressReporter progress = globals.progress()) {
+        try (interrupts) {
+            return plan.accounts().copied()
+                    ? new AccountCopy(globals, client)
+                            .around(
+                                    plan.source().accounts(),
+                                    admin -> restoreKeys(admin, plan, watched))
+                    : restoreKeys(client, plan, watched);
+        }
+    }
+
+    /** The restore is aborted if a failure or an interrupt occurs before the commit. */
+    private long restoreKeys(ClusterClient client, RestoreDocument plan, boolean watched) {
+        RestoreSource source = plan.source();
+        RestoreSteps steps = new RestoreSteps("restore", client, timeouts.begin(globals));
+        try (ProgressReporter progress = globals.progress()) {
             stage(steps, plan, progress);
             Restoring.Builder event = Restoring.newBuilder()
                     .setIndex(source.contents().index())
@@ -148,11 +166,60 @@ final class OnlineRestore {
                     Request.newBuilder().setRestoring(event),
                     Restore.Commit.newBuilder(),
                     failure -> unknown(failure, Math.max(plan.revisionBefore(), steps.revision())));
+            globals.invocation().changed();
             if (watched) {
                 steps.stepPast(revision);
             }
+            if (source.expiringKeys() > 0) {
+                restoreExpiring(client, source, progress);
+            }
             return revision;
         }
+    }
+
+    /** Writes the expiring keys, which the commit cannot carry. An equal key keeps its lease. */
+    private void restoreExpiring(
+            ClusterClient client, RestoreSource source, ProgressReporter progress) {
+        long[] done = {0};
+        client.setLaterTimeout(globals.timeout(Globals.STALL_TIMEOUT));
+        WriteBatches<Txn.Op> batches = new WriteBatches<>(client, write -> write, writes -> {
+            Store.of(client).call(Request.newBuilder().setTxn(WideTxn.of(writes)));
+            done[0] += writes.size();
+            if (done[0] < source.expiringKeys()) {
+                progress.show(done[0], source.expiringKeys(), "Restoring the expiring keys");
+            }
+        });
+        try {
+            source.forEach(new RestoreSource.Visitor() {
+                @Override
+                public void expiring(Item item, long deadlineMs) {
+                    ByteString key = UnsafeByteOperations.unsafeWrap(item.key());
+                    ByteString value = UnsafeByteOperations.unsafeWrap(item.value());
+                    batches.add(putUnlessEqual(key, value, deadlineMs), key, value);
+                }
+            });
+            batches.flush();
+        } catch (CodedException e) {
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the restore stopped after the permanent keys and " + done[0] + " of "
+                                    + Phrases.count(source.expiringKeys(), "expiring key"),
+                            Failure.of(e).endpoints())
+                    .withDetails(List.of(String.valueOf(e.getMessage())))
+                    .withNext("remove the cause, and run this command again with --force");
+        }
+    }
+
+    private static Txn.Op putUnlessEqual(ByteString key, ByteString value, long deadlineMs) {
+        Txn.Builder txn = Txn.newBuilder();
+        txn.addComparesBuilder()
+                .setKeys(KeySpan.newBuilder().setKey(key))
+                .setTarget(Txn.Compare.Target.VALUE)
+                .setValue(value);
+        txn.addOtherwiseBuilder()
+                .setPut(Expiry.until(
+                        deadlineMs, Txn.Put.newBuilder().setKey(key).setValue(value)));
+        return Txn.Op.newBuilder().setTxn(txn).build();
     }
 
     private static Failure unknown(Failure failure, long revision) {
@@ -176,11 +243,12 @@ final class OnlineRestore {
                 sent[0] += batch.stream().mapToLong(RestoreStep.Pair::bytes).sum();
                 meter.show(sent[0], source.bytes());
             });
-            if (plan.jumpTo() != null && !steps.advance(plan.jumpTo())) {
-                globals.warn("warning: revisions and lock tokens may repeat, because they cannot"
-                        + " jump below feature level " + RestoreStep.IMPORT_LEVEL);
-                globals.warn(
-                        "  next: raise the level and restore again, or restore with --data-dir");
+            if (plan.jumpTo() != null && !steps.advance(plan.jumpTo()) && !guard.force()) {
+                throw new Failure(
+                                ErrorCode.REFUSED,
+                                "lock tokens may repeat, because the revision cannot jump below"
+                                        + " feature level " + RestoreStep.IMPORT_LEVEL)
+                        .withNext(Step.run("feature-level", "raise"), Step.note("or add --force"));
             }
         } catch (RuntimeException e) {
             throw steps.abort(e);

@@ -1,7 +1,10 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.backup.PastState;
+import io.raftctl.backup.RemoteArchive;
+import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.TransferDeadline;
+import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
@@ -14,21 +17,26 @@ import io.raftctl.offline.MemoryException;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StoppedArchive;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.files.AtomicFile;
 import io.raftd.files.ByteMeters;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a backup by replaying a node's log in this process: as of an earlier moment, or from a
- * stopped node.
+ * Saves a backup by replaying a node's log in this process: as of an earlier moment, from a stopped
+ * node, or from a node without a quorum.
  *
  * @param name the file as the user named it
  * @param target the file to write, or null for standard output
@@ -36,7 +44,8 @@ import org.jspecify.annotations.Nullable;
 record PastBackup(
         Globals globals, Moment moment, Path name, @Nullable Path target) {
     void fromStopped(Path directory) {
-        try (StoppedArchive source = StoppedArchive.open(directory, globals.delayedProgress())) {
+        try (StoppedArchive source =
+                StoppedArchive.withWholeLog(directory, globals.delayedProgress())) {
             ArchiveListed reach = source.reach();
             DamageException damage = source.damage();
             if (damage != null && !moment.isPast()) {
@@ -52,14 +61,47 @@ record PastBackup(
                     return source.times(1, progress::show);
                 }
             });
-            long later = index == reach.getLastIndex() ? source.unconfirmedEntries() : 0;
-            LeftOut leftOut = new LeftOut(source.node(), index, later);
-            save(() -> PastState.replay(globals, source, source.cluster(), index), leftOut);
+            save(() -> PastState.replay(globals, source, source.cluster(), index));
             if (index == reach.getLastIndex() && damage != null) {
                 globals.warn(damage.getMessage() + "; the backup has only the intact part");
             }
-            leftOut.warn(globals);
         }
+    }
+
+    /**
+     * Saves the newest log of a cluster without a leader, if it goes beyond what its node has
+     * applied. Those entries may have been acknowledged. Returns false if it has saved nothing.
+     */
+    boolean fromStranded(
+            ClusterProbe probe, ClusterView view, List<NodeView> nodes, TransferDeadline deadline) {
+        NodeView newest = nodes.stream()
+                .max(Comparator.comparingLong((NodeView node) -> status(node).getLastTerm())
+                        .thenComparingLong(node -> status(node).getLastIndex()))
+                .orElseThrow();
+        long last = status(newest).getLastIndex();
+        if (view.leaderNode() != null
+                || view.clusterId() == null
+                || last <= status(newest).getAppliedIndex()) {
+            return false;
+        }
+        Replay replay;
+        try {
+            RemoteArchive log =
+                    RemoteArchive.withWholeLog(new RemoteSnapshots(probe, newest.name(), deadline));
+            replay = PastState.replay(globals, log, view.clusterId(), last);
+        } catch (CodedException e) {
+            // This may be the last chance to save anything, so the node's snapshot must do.
+            Failure.checkInterrupted();
+            globals.warn("Cannot replay the log of " + newest.name() + ": " + e.getMessage());
+            deadline.recordProgress();
+            return false;
+        }
+        save(() -> replay);
+        return true;
+    }
+
+    private static Status status(NodeView node) {
+        return Objects.requireNonNull(node.status());
     }
 
     /**
@@ -82,7 +124,7 @@ record PastBackup(
             }
         });
         deadline.recordProgress();
-        save(() -> PastState.at(globals, probe, log, index, deadline), LeftOut.NONE);
+        save(() -> PastState.at(globals, probe, log, index, deadline));
     }
 
     /** Waits until one of the nodes has the entry at index {@code commit}. */
@@ -102,15 +144,15 @@ record PastBackup(
         }
     }
 
-    private void save(Supplier<Replay> replay, LeftOut leftOut) {
+    private void save(Supplier<Replay> replay) {
         try {
-            write(replay.get(), leftOut);
+            write(replay.get());
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();
         }
     }
 
-    private void write(Replay replay, LeftOut leftOut) {
+    private void write(Replay replay) {
         if (target == null) {
             Replay.Written written = writeTo(replay, globals.output()::write);
             globals.output().flush();
@@ -121,13 +163,13 @@ record PastBackup(
             Replay.Written written = writeTo(replay, out::write);
             Contents contents =
                     CurrentBackup.verify(globals, out, target, written.bytes(), written.checksum());
-            out.publish();
+            BackupFile.publish(globals, out, target, contents);
             globals.invocation().changed();
             globals.output()
                     .print(
                             "Saved " + name + ": " + Phrases.size(written.bytes()) + ", "
                                     + Phrases.count(contents.keys(), "key") + asOf(written),
-                            leftOut.json(new SnapshotDocument(name.toString(), contents)));
+                            new SnapshotDocument(name.toString(), contents)::json);
         }
     }
 

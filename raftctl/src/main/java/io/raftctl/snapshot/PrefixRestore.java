@@ -14,13 +14,14 @@ import io.raftctl.cluster.KeyTally;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
+import io.raftctl.offline.Expiry;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.command.Item;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
@@ -52,7 +53,7 @@ final class PrefixRestore {
     private final RestoreSource source;
     private final String prefix;
     private final KeyRange range;
-    private final SkippedAccounts accounts;
+    private final RestoredAccounts accounts;
     private long writes;
     private long changesWritten;
     private @Nullable Long revision;
@@ -69,16 +70,17 @@ final class PrefixRestore {
         this.source = source;
         this.prefix = prefix;
         this.range = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
-        this.accounts = SkippedAccounts.of(source.contents(), client, globals);
+        this.accounts = RestoredAccounts.ofPrefix(source.contents(), client);
     }
 
-    void run(boolean dryRun) {
+    void run(RestoreGuard guard, boolean dryRun) {
         Comparison plan = new Comparison(changes -> {}).run(false);
         if (plan.changes() == 0) {
             plan.leftOut().forEach(globals::warn);
             globals.output().print("unchanged", json -> json(json, plan, dryRun));
             return;
         }
+        guard.check(client, plan.replaced + plan.deleted, accounts);
         ChangePlan change = new ChangePlan(
                 "Restore the keys" + scope() + "? Their later changes are lost.",
                 consequences(plan));
@@ -185,17 +187,17 @@ final class PrefixRestore {
     }
 
     /** One pass over the file and the cluster. It hands out the differences in batches. */
-    private final class Comparison {
+    private final class Comparison implements RestoreSource.Visitor {
         private final KeyCursor<KeyValue> current = KeyCursor.over(range, this::read);
         private final KeyMerge merge = new KeyMerge(current, this::delete);
         private final WriteBatches<Txn.Op> batches;
         private final LongConsumer surplus =
                 globals.delayedProgress().begin("Reading the keys to delete", ByteMeters.UNKNOWN);
 
-        /** The file's expiring keys. */
+        /** The file's locks and expired keys. */
         private final KeyTally skipped = new KeyTally(NAMED_KEYS);
 
-        /** The cluster's expiring keys that the file lacks, or has with another value. */
+        /** The cluster's expiring keys that the file lacks, or has as other, permanent ones. */
         private final KeyTally kept = new KeyTally(NAMED_KEYS);
 
         /** How many of those the file has with another value. */
@@ -217,17 +219,7 @@ final class PrefixRestore {
          * {@code atomic} says whether the operator was promised one write, which is never split.
          */
         Comparison run(boolean atomic) {
-            source.forEachBatch(
-                    saved -> {
-                        for (RestoreStep.Pair pair : saved) {
-                            if (range.contains(pair.key())) {
-                                compare(
-                                        UnsafeByteOperations.unsafeWrap(pair.key()),
-                                        UnsafeByteOperations.unsafeWrap(pair.value()));
-                            }
-                        }
-                    },
-                    this::skip);
+            source.forEach(this);
             merge.end();
             if (atomic) {
                 batches.flushAtomicallyIfAlone();
@@ -237,33 +229,50 @@ final class PrefixRestore {
             return this;
         }
 
-        private void skip(byte[] key) {
-            if (range.contains(key)) {
-                skipped.add(ByteString.copyFrom(key));
+        @Override
+        public void skipped(Item item) {
+            if (range.contains(item.key())) {
+                skipped.add(ByteString.copyFrom(item.key()));
             }
         }
 
         /** Like a whole restore, this leaves the cluster's expiring keys alone. */
-        private void compare(ByteString key, ByteString value) {
-            KeyValue now = merge.match(key);
+        @Override
+        public void permanent(Item item) {
+            if (range.contains(item.key())) {
+                restore(put(item).build());
+            }
+        }
+
+        @Override
+        public void expiring(Item item, long deadlineMs) {
+            if (range.contains(item.key())) {
+                restore(Expiry.until(deadlineMs, put(item)));
+            }
+        }
+
+        private static Txn.Put.Builder put(Item item) {
+            return Txn.Put.newBuilder()
+                    .setKey(UnsafeByteOperations.unsafeWrap(item.key()))
+                    .setValue(UnsafeByteOperations.unsafeWrap(item.value()));
+        }
+
+        private void restore(Txn.Put put) {
+            KeyValue now = merge.match(put.getKey());
             restored++;
             if (now == null) {
                 created++;
-            } else if (now.getValue().equals(value)) {
+            } else if (now.getValue().equals(put.getValue())
+                    && (now.getLease() != 0 || !put.hasTtlMs())) {
                 return;
-            } else if (now.getLease() == 0) {
+            } else if (now.getLease() == 0 || put.hasTtlMs()) {
                 replaced++;
             } else {
                 shadowed++;
-                kept.add(key);
+                kept.add(put.getKey());
                 return;
             }
-            batches.add(
-                    Txn.Op.newBuilder()
-                            .setPut(Txn.Put.newBuilder().setKey(key).setValue(value))
-                            .build(),
-                    key,
-                    value);
+            batches.add(Txn.Op.newBuilder().setPut(put).build(), put.getKey(), put.getValue());
         }
 
         private void delete(KeyValue item) {
@@ -296,7 +305,7 @@ final class PrefixRestore {
         List<String> leftOut() {
             List<String> lines = new ArrayList<>();
             if (skipped.count() > 0) {
-                lines.add("Not restored, because expiring in the file: " + skipped);
+                lines.add("Not restored, because locks or expired: " + skipped);
             }
             if (kept.count() > 0) {
                 lines.add("Not touched, because expiring in the cluster: " + kept);

@@ -23,16 +23,13 @@ import org.jspecify.annotations.Nullable;
 record RestoreDocument(
         InputFile file,
         RestoreSource source,
-        SkippedAccounts accounts,
+        RestoredAccounts accounts,
         String clusterId,
         long keysBefore,
         long revisionBefore,
         @Nullable Long jumpTo,
         @Nullable Long revision)
         implements Document {
-    static final String BUMP_WARNING =
-            "Restored or recovered before? Use --bump-revision, or lock tokens may repeat";
-
     @Override
     public void text(TextPage page) {
         if (revision == null) {
@@ -57,20 +54,21 @@ record RestoreDocument(
         }
         if (jumpTo != null) {
             lines.add("The revision jumps to " + jumpTo);
-            lines.add(BUMP_WARNING);
         }
         lines.addAll(accounts.lines());
         return lines;
     }
 
-    private long expiringKeys() {
+    private long skippedKeys() {
         return source.contents().keys() - source.keys();
     }
 
     private String leftOut() {
-        return expiringKeys() == 0
+        return skippedKeys() == 0
                 ? ""
-                : ", without the file's " + Phrases.count(expiringKeys(), "expiring key");
+                : ", without "
+                        + Phrases.count(
+                                skippedKeys(), "lock or expired key", "locks or expired keys");
     }
 
     /** Describes a snapshot by its number of keys and the time of its last entry. */
@@ -91,7 +89,7 @@ record RestoreDocument(
                 .time("createdAt", contents.timeMs())
                 .put("checksum", contents.checksum())
                 .put("keys", source.keys())
-                .put("skippedKeys", expiringKeys())
+                .put("skippedKeys", skippedKeys())
                 .put("stateBytes", contents.stateBytes())
                 .put("keysBefore", keysBefore)
                 .put("revisionBefore", revisionBefore)

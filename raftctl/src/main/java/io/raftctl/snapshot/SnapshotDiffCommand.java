@@ -69,7 +69,7 @@ final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
                 "Exit code 7: a file does not exist.",
                 "Exit code 9: a file is damaged.");
         syntax.parameter("A")
-                .about("snapshot file, DIR/ for the newest intact backup there, or - for stdin")
+                .about("snapshot file, DIR/ for the newest backup there, or - for stdin")
                 .takes(Path.class, value -> first = value);
         syntax.optionalParameter("B")
                 .about("another backup, given like A (default: the cluster)")

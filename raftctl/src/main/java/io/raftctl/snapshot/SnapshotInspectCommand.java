@@ -19,8 +19,7 @@ final class SnapshotInspectCommand extends Verb implements Callable<Integer> {
                         + " write identical files.",
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.");
-        file.describe(
-                syntax, "snapshot file, DIR/ for the newest intact backup there, or - for stdin");
+        file.describe(syntax, "snapshot file, DIR/ for the newest backup there, or - for stdin");
         syntax.examples(
                 "raftctl snapshot inspect backup.snap",
                 "raftctl snapshot inspect backup.snap -o json");

@@ -7,9 +7,9 @@ import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.NodeFile;
-import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.RewindableFile;
+import io.raftctl.offline.StartRevision;
 import io.raftd.client.ClusterClient;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -20,17 +20,8 @@ import org.jspecify.annotations.Nullable;
  * data directory of a new cluster.
  */
 final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
-    /**
-     * The largest value of {@code --bump-revision}. It keeps revisions well below 2^53, because
-     * many JSON parsers round larger numbers.
-     */
+    /** The largest value of {@code --bump-revision}. */
     private static final long MAX_BUMP = 1_000_000_000_000_000L;
-
-    /**
-     * The {@code --bump-revision} to advise. It exceeds the default jumps of 999 restores and
-     * recoveries, or a year of 30,000 writes a second.
-     */
-    private static final String LARGE_BUMP = "1_000_000_000_000";
 
     private final SnapshotArgument file = new SnapshotArgument();
 
@@ -40,6 +31,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     private @Nullable Long bump;
     private @Nullable String prefix;
     private @Nullable Path config;
+    private boolean force;
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
@@ -49,44 +41,37 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Replace all keys with the keys in a file",
                 "Verifies the file, then asks for confirmation.",
-                "The file may come from another cluster. The revision then jumps past the"
-                        + " file's, as it does with --data-dir.",
-                "All keys change in one write, on all nodes. Until that write, nothing changes.",
-                "The store's revision (its counter of changes) keeps growing and is not"
-                        + " reset to the file's revision. The restore does not change the"
-                        + " members, users, roles or client sessions. It also does not change the"
-                        + " cluster's clock, which determines when sessions expire.",
-                "The file's expiring keys, such as locks, are not restored. The cluster's"
-                        + " current expiring keys stay in place. The history of earlier changes"
-                        + " is discarded.",
+                "All keys that do not expire change in one write, on all nodes. Until that write,"
+                        + " no key changes. The history of earlier changes is discarded.",
+                "The file's expiring keys follow, each with the time that it has left. Locks are"
+                        + " never restored. The cluster's other expiring keys stay in place.",
+                "A cluster without users gets the file's users and roles first, with"
+                        + " authentication on if the file has it on. The members and the client"
+                        + " sessions do not change.",
+                "The store's revision (its counter of changes) never goes back. For the file of"
+                        + " another cluster, it jumps ahead, as it does with --data-dir.",
                 "",
                 "With --prefix, only the keys with that prefix change, and the history stays."
                         + " These are ordinary writes, which watches see. Up to 128 changes of"
                         + " 1 MiB in all (less with a small --max-request) are atomic, and the plan"
-                        + " says whether yours are. If the command stops partway, run it again."
-                        + " It counts and names the expiring keys that it leaves out.",
+                        + " says whether yours are. If the command stops partway, run it again.",
                 "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
                 "That cluster has a new id, one voter, and the file's keys, users and sessions.",
                 "Its history is empty, and each expiring key starts again with its full"
-                        + " time to live. Its revision is the file's revision plus"
-                        + " 1,000,000,000. Lock tokens (RAFTCTL_LOCK_TOKEN) are revisions, so"
-                        + " this jump keeps new tokens above the old cluster's tokens.",
-                "If you have restored or recovered since this backup was saved, or there may have"
-                        + " been a billion writes since then, lock tokens can repeat. To prevent"
-                        + " that, add --bump-revision " + LARGE_BUMP + ". If you have already"
-                        + " used that number since the backup, make its first digit 2, the next"
-                        + " time 3, and so on.",
+                        + " time to live. Its revision is the time in microseconds since 1970, so"
+                        + " that lock tokens (RAFTCTL_LOCK_TOKEN), which are revisions, stay"
+                        + " above those of all earlier clusters.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",
-                "Exit code 6: DIR is not empty.",
+                "Exit code 6: DIR is not empty, or the restore needs --force.",
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.",
-                "Exit code 10: the restore may or may not have happened.");
-        file.describe(
-                syntax, "snapshot file, DIR/ for the newest intact backup there, or - for stdin");
+                "Exit code 10: the restore may or may not have happened.",
+                "Exit code 11: only a part is restored; run the command again.");
+        file.describe(syntax, "snapshot file, DIR/ for the newest backup there, or - for stdin");
         syntax.option("--prefix")
                 .label("PREFIX")
                 .about("restore only the keys with this prefix")
@@ -108,8 +93,12 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .takes(Path.class, value -> config = value);
         syntax.option("--bump-revision")
                 .label("N")
-                .about("revisions to skip after the file's (default 1000000000)")
+                .about("skip at least this many revisions after the file's")
                 .takes(Long.class, value -> bump = value);
+        syntax.option("--force")
+                .about("restore although the file is from another cluster, its keys lose their"
+                        + " passwords, or the revision cannot jump")
+                .flag(on -> force = on);
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
         syntax.examples(
@@ -129,10 +118,10 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                                     : "--prefix cannot be used with --data-dir")
                     .withNext("omit --prefix to restore all keys");
         }
-        if (bump != null && (bump < NewCluster.DEFAULT_BUMP || bump > MAX_BUMP)) {
+        if (bump != null && (bump < StartRevision.MARGIN || bump > MAX_BUMP)) {
             throw Failure.usage("--bump-revision " + bump + " is not between "
-                            + NewCluster.DEFAULT_BUMP + " and " + MAX_BUMP)
-                    .withNext("for a second restore: --bump-revision " + LARGE_BUMP);
+                            + StartRevision.MARGIN + " and " + MAX_BUMP)
+                    .withNext("omit it; the revision then comes from the clock");
         }
         if (config != null) {
             applyConfig(config);
@@ -143,11 +132,10 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                         .withNext("name the first node, such as --id n1 --listen 10.0.0.1:7001");
             }
             file.resolveDirectory(globals());
-            long skipped = bump == null ? NewCluster.DEFAULT_BUMP : bump;
             OfflineRestore.run(
                     globals(),
                     new OfflineRestore.Arguments(
-                            file, directory, id, listen, config, skipped, dryRun));
+                            file, directory, id, listen, config, bump, dryRun));
         } else if (bump != null && prefix != null) {
             throw Failure.usage("--bump-revision cannot be used with --prefix")
                     .withNext("omit --prefix to restore all keys");
@@ -175,14 +163,17 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
 
     private void restoreOnline() {
         try (RewindableFile opened = file.open(globals())) {
-            RestoreSource source = RestoreSource.read(opened);
+            RestoreSource source = RestoreSource.read(
+                    opened, RewindableFile.scratch(globals().console().environment()));
+            RestoreGuard guard = new RestoreGuard(opened.input().name(), source.contents(), force);
             if (prefix == null) {
-                OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
+                OnlineRestore restore =
+                        new OnlineRestore(globals(), timeouts, opened.input(), guard);
                 globals().output().print(restore.execute(source, bump, dryRun));
             } else {
                 try (ClusterClient client = globals().clients().forBulk()) {
                     new PrefixRestore(globals(), client, opened.input(), source, prefix)
-                            .run(dryRun);
+                            .run(guard, dryRun);
                 }
             }
         }

@@ -94,13 +94,16 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                         + " leader, and the next node if one fails or stalls)")
                 .takes(String.class, value -> node = value);
         syntax.option("--stale")
-                .about("do not ask a quorum; the file may lack the latest writes")
+                .about("do not ask a quorum; the file lacks the writes that only other nodes have")
                 .flag(on -> stale = on);
         SharedOptions.dataDirectory(syntax)
-                .about("read from the data directory of a stopped node")
+                .about("save the whole log of the stopped node with this data directory")
                 .takes(Path.class, value -> dataDirectory = value);
         moment.describe(syntax);
-        syntax.option("--overwrite").about("replace FILE if it exists").flag(on -> overwrite = on);
+        syntax.option("--overwrite")
+                .about(
+                        "replace FILE if it exists; the backup of another cluster is kept as FILE.ID")
+                .flag(on -> overwrite = on);
         SharedOptions.dryRun(syntax)
                 .about("with DIR/: show which old backups would be deleted, and save nothing")
                 .flag(on -> dryRun = on);
@@ -200,6 +203,9 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             }
             if (dryRun) {
                 printPlan(new BackupDirectory(file, Objects.requireNonNull(view.clusterId())));
+                return 0;
+            }
+            if (stale && past.fromStranded(probe, view, sources, deadline)) {
                 return 0;
             }
             CurrentBackup backup = new CurrentBackup(globals(), probe, deadline);

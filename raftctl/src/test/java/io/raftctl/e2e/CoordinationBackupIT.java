@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("gate")
 class CoordinationBackupIT {
-    private static final long SKIPPED = 1_000_000_000;
+    private static final long BUMP = 1_000_000_000_000L;
     private static final Duration TTL = Duration.ofHours(1);
 
     @RegisterExtension
@@ -65,8 +65,8 @@ class CoordinationBackupIT {
 
         LiveNode node = daemons.get("n1");
         String data = node.data().toString();
-        assertThat(restoreAsNewCluster(node)).isEqualTo(saved + SKIPPED);
-        assertNewCluster(node, saved);
+        long start = restoreAsNewCluster(node);
+        assertThat(assertNewCluster(node, saved)).isEqualTo(start);
 
         LiveNode lost = daemons.join("n2");
         daemons.look("member", "add", "n2", lost.address(), "-y");
@@ -82,9 +82,15 @@ class CoordinationBackupIT {
         daemons.look("recover", "apply", file("plan"), "--data-dir", data, "-y");
         assertNewCluster(node, last);
 
-        assertThat(restoreAsNewCluster(node, "--bump-revision=" + 3 * SKIPPED))
-                .isEqualTo(saved + 3 * SKIPPED);
-        assertNewCluster(node, saved + 2 * SKIPPED);
+        last = revision();
+        restoreAsNewCluster(node);
+        assertNewCluster(node, last);
+
+        daemons.look("snapshot", "save", file("backup"), "--overwrite");
+        last = daemons.look("snapshot", "inspect", file("backup"))
+                .get("revision")
+                .getAsLong();
+        assertThat(restoreAsNewCluster(node, "--bump-revision=" + BUMP)).isEqualTo(last + BUMP);
     }
 
     /** Replaces the node's data with the backup, and returns the reported start revision. */
@@ -121,12 +127,11 @@ class CoordinationBackupIT {
             Optional<KeyItem> running = client.get("running");
             assertThat(daemons.inside("snapshot", "restore", file("backup"), "-y")
                             .out())
-                    .startsWith("Restored 1 key from")
-                    .endsWith("without the file's 1 expiring key\n");
+                    .startsWith("Restored 2 keys from");
             assertThat(client.get("plain").orElseThrow().value()).hasToString("saved");
-            assertThat(client.get("expiring")).isEmpty();
+            assertThat(client.get("expiring").orElseThrow().lease()).isNotZero();
             assertThat(client.get("running")).isEqualTo(running);
-            assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 3);
+            assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 4);
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 2), "--", "false")
                             .err())
                     .contains("exited with 1 on the put");
@@ -137,12 +142,14 @@ class CoordinationBackupIT {
         }
     }
 
-    private void assertNewCluster(LiveNode node, long before) throws InterruptedException {
+    /** Starts the node, and returns its first revision. */
+    private long assertNewCluster(LiveNode node, long before) throws InterruptedException {
         long start = System.nanoTime();
         node.start();
         try (RaftdClient client = connect()) {
             assertThat(leaseAge(client)).isLessThan(Duration.ofNanos(System.nanoTime() - start));
-            assertThat(revision()).isEqualTo(before + SKIPPED);
+            long first = revision();
+            assertThat(first).isGreaterThan(before + 100_000);
             assertThat(client.history(Keys.prefix(""), 0)).isEmpty();
             assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 1))
                             .exit())
@@ -152,6 +159,7 @@ class CoordinationBackupIT {
                 assertThat(lock.token()).isGreaterThan(token);
                 token = lock.token();
             }
+            return first;
         }
     }
 

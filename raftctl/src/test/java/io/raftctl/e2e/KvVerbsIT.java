@@ -117,6 +117,7 @@ class KvVerbsIT {
     }
 
     private void deletionsAndMistakes() {
+        transcript.replacing("(\"expiresAt\":\")[^\"]+", "$1TIME");
         run("""
             kv put a/alive yes --ttl 1h
             kv export a/

@@ -63,8 +63,15 @@ class LookInsideIT {
                 Map.of("RAFTCTL_ENDPOINTS", "no address"),
                 List.of((command + " --snapshot " + backup).split(" ")));
         assertThat(new Ended(
-                        offline.exit(), offline.out(), offline.err().replace(" in the backup", "")))
+                        offline.exit(),
+                        withoutDeadlines(offline),
+                        offline.err().replace(" in the backup", "")))
                 .as(command)
-                .isEqualTo(online);
+                .isEqualTo(new Ended(online.exit(), withoutDeadlines(online), online.err()));
+    }
+
+    /** A deadline that is computed from a cluster's answer is late by that answer's delay. */
+    private static String withoutDeadlines(Ended ended) {
+        return ended.out().replaceAll("(\"expiresAt\":)\"[^\"]+\"", "$1");
     }
 }

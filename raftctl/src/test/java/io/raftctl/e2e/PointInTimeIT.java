@@ -9,6 +9,7 @@ import io.raftd.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -196,7 +197,7 @@ class PointInTimeIT {
     }
 
     @Test
-    void aPrefixRestoreTouchesOnlyLastingKeysWithThePrefix() throws IOException {
+    void aPrefixRestoreTouchesOnlyKeysWithThePrefix() throws IOException {
         cluster.bootstrap(1);
         cluster.awaitHealthy();
         for (String key : List.of("a", "app/changed", "app/deleted", "app/held", "app/same", "b")) {
@@ -214,7 +215,8 @@ class PointInTimeIT {
         }
         cluster.inside("kv", "put", "app/held", "new", "--ttl", "1h");
         cluster.inside("kv", "put", "app/lock", "new", "--ttl", "1h");
-        Files.writeString(backups.resolve("z.snap"), "damaged");
+        Files.setLastModifiedTime(
+                Files.writeString(backups.resolve("z.snap"), "damaged"), FileTime.fromMillis(1));
         String[] restore = {"snapshot", "restore", backups + "/", "--prefix", "app/", "--yes"};
 
         assertThat(cluster.inside(
@@ -227,12 +229,11 @@ class PointInTimeIT {
                         .out())
                 .contains(
                         "Now    6 keys",
-                        "After  5 keys",
-                        "1 created, 1 replaced, 2 deleted, in one atomic write",
-                        "expiring in the file: 1 key ('app/token')",
+                        "After  6 keys",
+                        "2 created, 1 replaced, 2 deleted, in one atomic write",
                         "expiring in the cluster: 2 keys ('app/held' and 'app/lock')");
         JsonObject restored = cluster.look(restore);
-        assertThat(restored.get("skippedKeys").getAsLong()).isEqualTo(1);
+        assertThat(restored.get("skippedKeys").getAsLong()).isZero();
         assertThat(restored.get("kept").toString()).contains("app/held", "app/lock");
         assertThat(cluster.look("kv", "scan").getAsJsonArray("items"))
                 .extracting(item -> item.getAsJsonObject().get("key").getAsString() + "="
@@ -244,9 +245,10 @@ class PointInTimeIT {
                         "app/held=new",
                         "app/lock=new",
                         "app/same=old",
+                        "app/token=old",
                         "b=new");
         assertThat(cluster.inside(restore).out()).isEqualTo("unchanged\n");
-        assertThat(cluster.inside(restore).err()).contains("'app/token'");
+        assertThat(cluster.inside(restore).err()).contains("'app/lock'");
 
         Ended listed = cluster.ctl("snapshot", "list", backups + "/");
         assertThat(listed.exit()).isEqualTo(9);

@@ -206,7 +206,8 @@ class RecoverIT {
         LiveNode n1 = daemons.get("n1");
         Path file = n1.data().resolveSibling("backup.snap");
         daemons.succeed("snapshot", "save", file.toString());
-        String revision = daemons.succeed("kv", "put", "later", "x").out().strip();
+        daemons.succeed("kv", "put", "later", "x");
+        long clock = System.currentTimeMillis() * 1000;
         n1.stop();
         OperatedCluster.delete(n1.data());
         Ended restored = Launchers.raftctl(
@@ -227,8 +228,9 @@ class RecoverIT {
         daemons.awaitHealthy();
         keys.check();
         assertThat(daemons.ctl("kv", "get", "later").exit()).isEqualTo(7);
-        assertThat(daemons.succeed("kv", "put", "later", "y").out().strip())
-                .isEqualTo(String.valueOf(Long.parseLong(revision) + 1_000_000_000));
+        assertThat(Long.parseLong(
+                        daemons.succeed("kv", "put", "later", "y").out().strip()))
+                .isGreaterThan(clock);
         grow("n2");
     }
 }

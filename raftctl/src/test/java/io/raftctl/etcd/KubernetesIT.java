@@ -196,7 +196,7 @@ class KubernetesIT {
         OperatedCluster.delete(node.data());
         node.start();
         daemons.awaitHealthy();
-        repair("snapshot", "restore", backup);
+        repair("snapshot", "restore", backup, "--force");
     }
 
     /** The objects exceed the buffers between the server and a slow watcher. */

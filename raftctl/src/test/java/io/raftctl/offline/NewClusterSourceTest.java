@@ -37,7 +37,7 @@ class NewClusterSourceTest {
                 NewClusterSource source = new NewClusterSource(file);
                 Files.write(path, changed);
                 assertThatThrownBy(() -> NewCluster.create(
-                                source, NewCluster.DEFAULT_BUMP, data, "n9", "127.0.0.1:7009"))
+                                source, StartRevision.MARGIN, data, "n9", "127.0.0.1:7009"))
                         .hasMessageContaining("changed during the restore");
             }
             assertThat(data).doesNotExist();

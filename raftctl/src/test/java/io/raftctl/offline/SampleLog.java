@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A log for tests. It starts with five entries: a configuration, a no-op and three commands. */
 public final class SampleLog {
-    static final UUID CLUSTER = new UUID(7, 7);
+    public static final UUID CLUSTER = new UUID(7, 7);
 
     private static final byte NOOP = 1;
     private static final byte CONFIGURATION = 2;

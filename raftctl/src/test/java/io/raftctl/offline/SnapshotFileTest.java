@@ -134,12 +134,12 @@ class SnapshotFileTest {
     }
 
     @Test
-    void restoreLeavesOutExpiringKeys() throws IOException {
+    void restoreLeavesOutExpiredKeys() throws IOException {
         Path path = dir.resolve("file");
         SampleSnapshot.write(path, new BulkState(512, 512), 'a');
         List<byte[]> restored = new ArrayList<>();
         try (RewindableFile file = RewindableFile.open(input(path), dir)) {
-            RestoreSource source = RestoreSource.read(file);
+            RestoreSource source = RestoreSource.read(file, dir);
             source.forEachBatch(batch -> batch.forEach(pair -> restored.add(pair.key())));
             assertThat(source.contents().keys()).isEqualTo(5);
             assertThat(source.keys()).isEqualTo(3);

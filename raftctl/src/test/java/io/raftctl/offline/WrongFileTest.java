@@ -1,12 +1,16 @@
 package io.raftctl.offline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a user learns who names a file of another kind, or an empty one. */
 class WrongFileTest {
@@ -42,6 +47,76 @@ class WrongFileTest {
             assertThat(result.exit()).isEqualTo(9);
             assertThat(result.err()).contains("stdin is a backup of etcd", "import etcd --file");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "snapshot restore - --yes",
+                "snapshot verify -",
+                "snapshot inspect -",
+                "snapshot diff -",
+                "kv scan --snapshot -"
+            })
+    void anyOtherFileMayBeCompressed(String line) {
+        for (String start : List.of("1f8b08", "504b0304", "28b52ffd")) {
+            Cli.Result result =
+                    cluster.cli().stdin(HexFormat.of().parseHex(start)).run(line.split(" "));
+            assertThat(result.exit()).isEqualTo(9);
+            assertThat(result.err()).contains("is not a backup, or must be uncompressed first");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'key':'a','flags':0,'value':'MQ=='}",
+                "[{'key':'a','flags':0,'value':'MQ=='}]",
+                "{'key':'YQ==','create_revision':2,'value':'MQ=='}",
+                "{'key':'YQ==','createRevision':'2','value':'MQ=='}",
+                "{'type':'delete','key':'a','value':''}"
+            })
+    void importRefusesTheRecordsOfOtherPrograms(String line) {
+        Cli.Result result = cluster.cli().stdin(line.replace('\'', '"')).run("kv", "import", "-y");
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("stdin:1: ").doesNotContain("jq");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--at 0", "--at", "--at=", "--wrong", "--snapshot none", "-e :"})
+    void importRefusesAFailedExport(String options) {
+        Cli.Result export = cluster.cli().run(("kv export " + options).strip().split(" "));
+        assertThat(export.exit()).isNotZero();
+        assertRefused("{\"key\":\"a\",\"value\":\"1\"}\n" + export.out());
+    }
+
+    private void assertRefused(String export) {
+        Cli.Result result = cluster.cli().stdin(export).run("kv", "import", "-y");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("the export has failed, so nothing is imported");
+    }
+
+    @Test
+    void exportIsNoValidInputUntilItHasEnded() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        StringBuffer halfway = new StringBuffer();
+        cluster.on(OpCase.TXN, (node, request, body) -> {
+            if (out.size() > 0) {
+                halfway.append(out.toString(UTF_8));
+                return Answer.failed(ErrorCode.FAILED, "no second page");
+            }
+            Response.Builder page = Response.newBuilder();
+            page.getTxnBuilder()
+                    .addResultsBuilder()
+                    .setMore(true)
+                    .addItemsBuilder()
+                    .setKey(ByteString.copyFromUtf8("a"));
+            return Answer.of(page);
+        });
+        assertThat(cluster.cli().run(out, "kv", "export").exit()).isEqualTo(1);
+        assertRefused(out.toString(UTF_8));
+        assertThat(cluster.cli().stdin(halfway.toString()).run("kv", "import").exit())
+                .isEqualTo(2);
     }
 
     @ParameterizedTest

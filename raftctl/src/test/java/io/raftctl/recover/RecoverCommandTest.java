@@ -9,6 +9,8 @@ import io.raftctl.cli.Cli.Result;
 import io.raftctl.offline.SampleCluster;
 import io.raftctl.offline.SampleLog;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.storage.DataDirectory;
@@ -38,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RecoverCommandTest {
     private final SampleCluster cluster = new SampleCluster();
+
+    private final long startMs = System.currentTimeMillis();
 
     @TempDir
     private Path dir;
@@ -132,9 +136,18 @@ class RecoverCommandTest {
                     .isEqualTo(Configuration.of(
                             List.of(new Member(opened.recovered().self(), "127.0.0.1:7001"))));
             assertThat(opened.recovered().log().lastIndex()).isEqualTo(entries);
-            assertThat(opened.restore(new KeyValueStore()).digest())
-                    .isEqualTo(cluster.state(entries).forNewCluster().digest());
+            StateMachine recovered = opened.restore(new KeyValueStore());
+            KeyValueStore old = cluster.state(entries);
+            assertThat(revision(recovered))
+                    .isBetween(startMs * 1000, System.currentTimeMillis() * 1000);
+            assertThat(recovered.digest())
+                    .isEqualTo(old.forNewCluster(revision(recovered) - revision(old))
+                            .digest());
         }
+    }
+
+    private static long revision(StateMachine store) {
+        return ((StoreReader) store.query(StoreReader.QUERY)).revision();
     }
 
     @Test

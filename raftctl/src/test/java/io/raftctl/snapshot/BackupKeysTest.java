@@ -81,6 +81,23 @@ class BackupKeysTest {
 
     @ParameterizedTest
     @MethodSource("commands")
+    void olderBackupNeverStandsInForTheNewest(String command) throws IOException {
+        Path older = file("raftd-20270101T000000.000Z-00000000.snap", SMALL);
+        file("raftd-20260101T000000.000Z-00000000.snap", new byte[9]);
+        assertThat(run(command, dir).exit()).isZero();
+        for (String name : List.of("raftd-20280101T000000.000Z-00000000.snap", "mine.snap")) {
+            for (byte[] bad : List.of(flipped(PAGES, 500), flipped(PAGES, 0), new byte[0])) {
+                file(name, bad);
+                assertFails(run(command, dir), 9, "name it: " + older);
+            }
+            Files.delete(dir.resolve(name));
+        }
+        Files.createSymbolicLink(dir.resolve("link.snap"), dir.resolve("gone"));
+        assertFails(run(command, dir), 9, "name it: " + older);
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
     void damageAnywhereExitsWith9(String command) throws IOException {
         String whole = run(command, file("good", PAGES)).out();
         for (int at : new int[] {0, 30, 500, PAGES.length / 2, PAGES.length - 1}) {
@@ -88,10 +105,10 @@ class BackupKeysTest {
                 Result result = run(command, file("bad", bad));
                 assertThat(result.exit()).as("at %d: %s", at, result.err()).isEqualTo(9);
                 assertThat(result.err().contains("the output is incomplete: " + dir + "/bad is "))
-                        .isEqualTo(!result.out().isEmpty());
-                assertThat(words(whole)).startsWith(words(result.out()));
+                        .isEqualTo(!keys(result).isEmpty());
+                assertThat(words(whole)).startsWith(words(keys(result)));
                 if (command.matches("kv (get|export).*")) {
-                    assertThat(result.out()).isEmpty();
+                    assertThat(keys(result)).isEmpty();
                 }
             }
         }
@@ -175,6 +192,11 @@ class BackupKeysTest {
     private static void assertFails(Result result, int exit, String message) {
         assertThat(result.err()).contains(message);
         assertThat(result.exit()).isEqualTo(exit);
-        assertThat(result.out()).isEmpty();
+        assertThat(keys(result)).isEmpty();
+    }
+
+    /** Returns the output without the line that ends a failed export. */
+    private static String keys(Result result) {
+        return result.out().replaceFirst(".*\"exportFailed\".*\n", "");
     }
 }

@@ -88,7 +88,9 @@ class OfflineRestoreTest {
                     (KeyValueStore) new SnapshotReader(new ByteArrayInputStream(snapshot.bytes()))
                             .load(new KeyValueStore());
             assertThat(opened.restore(new KeyValueStore()).digest())
-                    .isEqualTo(saved.forNewCluster().digest());
+                    .isEqualTo(saved.forNewCluster(json.get("startRevision").getAsLong()
+                                    - json.get("revision").getAsLong())
+                            .digest());
         }
     }
 
@@ -146,12 +148,16 @@ class OfflineRestoreTest {
     }
 
     @Test
-    void acceptsTheBumpThatItAdvises() {
-        String advised = "1_000_000_000_000";
-        assertThat(restore("--yes", "--bump-revision=1").err())
-                .contains("--bump-revision " + advised);
-        assertThat(restore("--dry-run", "--bump-revision", advised).out())
-                .contains("Revisions jump by 1000000000000;");
+    void eachRestoreStartsAtTheClock() {
+        for (String option : List.of("-q", "--bump-revision=1_000_000_000_000")) {
+            data = dir.resolve(option);
+            long before = System.currentTimeMillis() * 1000;
+            assertThat(restore(option, "-y", "-o", "json")
+                            .json()
+                            .get("startRevision")
+                            .getAsLong())
+                    .isBetween(before, System.currentTimeMillis() * 1000);
+        }
     }
 
     @Test
@@ -161,8 +167,6 @@ class OfflineRestoreTest {
             assertThat(refused.exit()).isEqualTo(2);
             assertThat(refused.err()).contains(bump + " is not between");
         }
-        assertThat(restore("--dry-run", "--bump-revision=2000000000").out())
-                .contains("Revisions jump by 2000000000");
         assertThat(data).doesNotExist();
         String missing = dir.resolve("missing").toString();
         Result online = new Cli()

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.offline.FakeLogs;
 import io.raftctl.offline.SampleLog;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Status;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +42,20 @@ class PastBackupTest {
         Result result = save(cluster.cli(), "--at", "-5m");
         assertThat(result.out()).contains("as of index 20 ");
         assertThat(result.err()).isEmpty();
+    }
+
+    @Test
+    void staleBackupWithoutALeaderHasTheWholeNewestLog() {
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            Status.Builder status =
+                    node.status().clearLeader().setRole("follower").clearPeers();
+            status.setCommitIndex(3)
+                    .setAppliedIndex(3)
+                    .setLastIndex(node.id().equals("n3") ? 25 : 9);
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+        Result result = cluster.cli().run("snapshot", "save", dir + "/b.snap", "--stale");
+        assertThat(result.out()).as(result.err()).contains("as of index 25 ");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SnapshotRestoreCommandTest {
     private static final SampleSnapshot SAMPLE = SampleSnapshot.small();
 
+    private static final UUID ANOTHER = new UUID(-1, 8);
+
     private final FakeCluster cluster = new FakeCluster();
     private final FakeStore store = new FakeStore(cluster);
 
@@ -41,6 +44,7 @@ class SnapshotRestoreCommandTest {
     @BeforeEach
     void write() throws IOException {
         file = Files.write(dir.resolve("x.snap"), SAMPLE.bytes());
+        cluster.named(SampleLog.CLUSTER);
     }
 
     @AfterEach
@@ -73,8 +77,8 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--yes");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo("Restored 3 keys from " + file + "\n");
-        assertThat(result.err()).isEqualTo(RestoreDocument.BUMP_WARNING + "\n");
-        assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "advance", "commit");
+        assertThat(result.err()).isEmpty();
+        assertThat(store.asked).containsExactly("begin 3", "batch 0 of 3", "commit");
         assertThat(store.keys).isSorted().hasSize(3);
     }
 
@@ -117,8 +121,7 @@ class SnapshotRestoreCommandTest {
         Result result = restore("--dry-run");
         assertThat(result.exit()).isZero();
         assertThat(result.out())
-                .contains("Now    7 keys\n", "After  3 keys, as of 2023-11-14 22:13:20Z\n")
-                .contains(file + " is from another cluster: 00000000");
+                .contains("Now    7 keys\n", "After  3 keys, as of 2023-11-14 22:13:20Z\n");
         assertThat(store.asked).isEmpty();
     }
 
@@ -130,8 +133,7 @@ class SnapshotRestoreCommandTest {
         Cli no = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("n\n");
         Result refused = restore(no);
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err())
-                .contains("Now    7 keys", "After  3 keys", " is from another cluster: ", "[y/N]");
+        assertThat(refused.err()).contains("Now    7 keys", "After  3 keys", "[y/N]");
         assertThat(store.asked).isEmpty();
         Cli yes = cluster.cli().with("RAFTCTL_STDIN_TTY", "1").stdin("y\n");
         assertThat(restore(yes).exit()).isZero();
@@ -180,12 +182,7 @@ class SnapshotRestoreCommandTest {
         assertThat(restore("--yes").exit()).isZero();
         assertThat(store.asked)
                 .containsExactly(
-                        "begin 3",
-                        "batch 0 of 1",
-                        "batch 1 of 1",
-                        "batch 2 of 1",
-                        "advance",
-                        "commit");
+                        "begin 3", "batch 0 of 1", "batch 1 of 1", "batch 2 of 1", "commit");
         assertThat(store.keys).isSorted().hasSize(3);
     }
 
@@ -194,6 +191,7 @@ class SnapshotRestoreCommandTest {
             value = StepCase.class,
             names = {"BEGIN", "BATCH", "ADVANCE", "COMMIT"})
     void retriesStepWithUnknownOutcome(StepCase step) {
+        cluster.named(ANOTHER);
         AtomicInteger tries = new AtomicInteger();
         at(step, (node, request, body) -> {
             Answer answer = store.restore(node, request, body);
@@ -201,7 +199,7 @@ class SnapshotRestoreCommandTest {
                     ? Answer.failed(ErrorCode.UNKNOWN_OUTCOME, "not known in time")
                     : answer;
         });
-        Result result = restore("--yes", "--timeout", "20s");
+        Result result = restore("--yes", "--force", "--timeout", "20s");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(store.keys).isSorted().hasSize(3);
         assertThat(store.asked).doesNotContain("abort");
@@ -276,27 +274,41 @@ class SnapshotRestoreCommandTest {
     }
 
     @Test
-    void revisionJumpsPastThatOfAnotherCluster() {
-        long saved = cluster.cli()
-                .run("snapshot", "inspect", file.toString(), "-o", "json")
-                .json()
-                .get("revision")
-                .getAsLong();
-        assertThat(restore("--dry-run").out()).contains("jumps to " + (saved + 1_000_000_000));
-        assertThat(restore("--yes").exit()).isZero();
-        assertThat(restore("--yes", "--bump-revision=2000000000").exit()).isZero();
-        assertThat(store.advances).containsExactly(saved + 1_000_000_000, saved + 2_000_000_000);
+    void anotherClustersKeysAreReplacedOnlyByForce() {
+        cluster.named(ANOTHER);
+        for (Result refused : List.of(
+                restore("--yes"),
+                restore("--dry-run"),
+                cluster.cli().run("snapshot", "restore", dir.toString(), "--yes"),
+                cluster.cli().stdin(SAMPLE.bytes()).run("snapshot", "restore", "-", "--yes"))) {
+            assertThat(refused.exit()).isEqualTo(6);
+            assertThat(refused.err())
+                    .contains("another cluster, 00000000", "7 keys of cluster ffffffff", "--force");
+        }
+        assertThat(store.asked).isEmpty();
+        assertThat(restore("--dry-run", "--force").out())
+                .contains(file + " is from another cluster: 00000000");
+        assertThat(restore("--yes", "--force").exit()).isZero();
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = ErrorCode.class,
-            names = {"REFUSED", "INVALID"})
-    void olderClusterIsRestoredWithAWarning(ErrorCode answer) {
-        at(StepCase.ADVANCE, (node, request, body) -> Answer.failed(answer, "too old"));
-        Result result = restore("--yes");
-        assertThat(result.exit()).isZero();
-        assertThat(result.err()).contains("lock tokens may repeat", "--data-dir");
-        assertThat(store.asked).endsWith("commit");
+    @Test
+    void revisionJumpsToTheClockForAnotherCluster() {
+        cluster.named(ANOTHER);
+        long before = System.currentTimeMillis() * 1000;
+        assertThat(restore("--yes", "--force").exit()).isZero();
+        assertThat(restore("--yes", "--force", "--bump-revision=2000000000").exit())
+                .isZero();
+        assertThat(store.advances).hasSize(2).isSorted().allMatch(to -> to >= before);
+    }
+
+    @Test
+    void clusterThatCannotJumpNeedsForce() {
+        at(StepCase.ADVANCE, (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "level"));
+        Result result = restore("--yes", "--bump-revision=2000000000");
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.err()).contains("lock tokens may repeat", "feature-level raise");
+        assertThat(store.asked).endsWith("abort");
+        assertThat(restore("--yes", "--bump-revision=2000000000", "--force").exit())
+                .isZero();
     }
 }

@@ -12,6 +12,10 @@ import io.raftctl.offline.SampleSnapshot;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.storage.snapshot.SnapshotReader;
+import io.raftd.storage.snapshot.SnapshotWriter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +85,40 @@ class SnapshotSaveCommandTest {
         assertThat(snapshots.asked)
                 .containsExactly(
                         "n2 take 120", "n2 read 0", "n2 read " + PIECE, "n2 read " + 2 * PIECE);
+    }
+
+    @Test
+    void overwriteKeepsTheBackupOfAnotherCluster() throws IOException {
+        ByteArrayOutputStream foreign = new ByteArrayOutputStream();
+        SnapshotReader sample = new SnapshotReader(
+                new ByteArrayInputStream(SampleSnapshot.small().bytes()));
+        SnapshotWriter writer =
+                new SnapshotWriter(foreign, new UUID(-1, 4), sample.header().point());
+        sample.state().transferTo(writer);
+        writer.end();
+        Files.write(file(), foreign.toByteArray());
+        assertThat(save("--overwrite", "-q").err()).contains("as " + file() + ".ffffffff");
+        assertThat(save("--overwrite", "-q").err()).isEmpty();
+        assertThat(file()).hasBinaryContent(SAMPLE.bytes());
+
+        Files.write(file(), foreign.toByteArray());
+        Path stopped = SampleLog.stoppedNode(dir.resolve("data"));
+        assertThat(save("--overwrite", "--data-dir", stopped.toString()).exit()).isZero();
+        assertThat(dir.resolve("x.snap.ffffffff")).hasBinaryContent(foreign.toByteArray());
+        assertThat(dir.toFile().list())
+                .containsExactlyInAnyOrder(
+                        "data", "x.snap", "x.snap.ffffffff", "x.snap.ffffffff.2");
+        for (String verb : List.of("verify", "inspect")) {
+            assertThat(cli().run("snapshot", verb, dir.toString()).exit()).isZero();
+        }
+    }
+
+    @Test
+    void stoppedMemberGivesItsWholeLog() throws IOException {
+        Path stopped = SampleLog.stoppedMember(dir.resolve("data"));
+        Result result = save("--data-dir", stopped.toString());
+        assertThat(result.out()).contains("3 keys, as of index 5");
+        assertThat(result.err()).isEmpty();
     }
 
     @Test

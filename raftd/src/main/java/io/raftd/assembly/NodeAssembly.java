@@ -23,6 +23,7 @@ import io.raftd.server.events.FileWarnings;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.Identity;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerNetwork;
@@ -111,6 +112,10 @@ public final class NodeAssembly {
                 pools,
                 setup.memoryWarnings(),
                 setup.fileSystem());
+        Identity.Parent parent = storage.parent();
+        if (parent != null) {
+            report.setParentCluster(parent.cluster());
+        }
         requests = createDispatcher(setup, resources);
     }
 

@@ -50,7 +50,7 @@ public final class KeyValueStore implements StateMachine {
     /** The hash seed of the store's counters: "store" in ASCII. */
     private static final long STORE_TAG = 0x73746f7265L;
 
-    /** How many revisions a new cluster skips at least. See {@link #forNewCluster()}. */
+    /** A new cluster starts at this revision or a higher one. See {@link #forNewCluster}. */
     public static final long SKIPPED_REVISIONS = 1_000_000_000;
 
     private static final KeyTable NO_KEYS = new KeyTable();
@@ -174,11 +174,7 @@ public final class KeyValueStore implements StateMachine {
      * still use the revisions of those writes as fencing tokens or watch positions. The revision
      * therefore jumps ahead, so that the new cluster does not reuse those revisions.
      */
-    public KeyValueStore forNewCluster() {
-        return forNewCluster(SKIPPED_REVISIONS);
-    }
-
-    KeyValueStore forNewCluster(long skippedRevisions) {
+    public KeyValueStore forNewCluster(long skippedRevisions) {
         keys.restart(skippedRevisions);
         restores.expire(Long.MAX_VALUE);
         return this;

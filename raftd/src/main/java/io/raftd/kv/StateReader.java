@@ -123,6 +123,32 @@ public final class StateReader {
         return open(in, (key, cell) -> {});
     }
 
+    /** Receives a lease, and the time that it had left at the last applied entry. */
+    public interface LeaseListener {
+        void lease(long id, long remainingMs);
+    }
+
+    /** Also passes on each lease, in the unsigned order of the ids. */
+    public static StateReader openWithLeases(InputStream in, LeaseListener listener)
+            throws IOException {
+        return open(in, new Sink() {
+            private long clockMs;
+
+            @Override
+            public void leases(LeaseTable empty) {
+                clockMs = empty.clockMs();
+            }
+
+            @Override
+            public void lease(LeaseTable.Granted lease) {
+                listener.lease(lease.id(), lease.deadlineMs() - clockMs);
+            }
+
+            @Override
+            public void item(byte[] key, Cell cell) {}
+        });
+    }
+
     static StateReader open(InputStream in, Sink sink) throws IOException {
         StateReader reader = new StateReader(in, sink);
         reader.begin();

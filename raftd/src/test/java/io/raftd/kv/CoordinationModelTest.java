@@ -182,7 +182,9 @@ class CoordinationModelTest {
         }
         takeSnapshot(true);
         assertThat(streamedNewCluster())
-                .isEqualTo(snapshot(TestLog.load(store.view()).forNewCluster().view()));
+                .isEqualTo(snapshot(TestLog.load(store.view())
+                        .forNewCluster(KeyValueStore.SKIPPED_REVISIONS)
+                        .view()));
         applyInSession(new RestoreStep.Commit(id));
         model.restore(backup);
     }
@@ -197,7 +199,7 @@ class CoordinationModelTest {
 
     private void startNewCluster() throws IOException {
         store = (KeyValueStore) store.read(new ByteArrayInputStream(streamedNewCluster()));
-        replica = replica.forNewCluster();
+        replica = replica.forNewCluster(KeyValueStore.SKIPPED_REVISIONS);
         model.startNewCluster();
     }
 

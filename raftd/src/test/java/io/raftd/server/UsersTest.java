@@ -345,7 +345,7 @@ class UsersTest {
         assertThat(loaded.digest()).isEqualTo(server.store.digest());
         assertThat(loaded.reader().accounts().encoded()).isEqualTo(accounts().encoded());
 
-        server.store.forNewCluster();
+        server.store.forNewCluster(KeyValueStore.SKIPPED_REVISIONS);
         assertThat(holds(token)).isFalse();
         turn();
         assertThat(holds(token)).isFalse();

@@ -1,5 +1,6 @@
 package io.raftd.server.admin;
 
+import com.google.protobuf.ByteString;
 import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.names.AlarmCode;
@@ -31,6 +32,7 @@ import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ public final class StatusReport {
     private final Pools pools;
     private final List<Status.Warning> memoryWarnings;
     private String zone = "";
+    private ByteString parentCluster = ByteString.EMPTY;
     private final String fileSystem;
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
@@ -75,6 +78,10 @@ public final class StatusReport {
 
     public void setZone(String next) {
         zone = next;
+    }
+
+    public void setParentCluster(UUID parent) {
+        parentCluster = Uuids.bytes(parent);
     }
 
     public NodeStatus node() {
@@ -111,6 +118,7 @@ public final class StatusReport {
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
                 .setZone(zone)
+                .setParentCluster(parentCluster)
                 .setState(now.state().word())
                 .setRole(role(now))
                 .setTerm(now.term())

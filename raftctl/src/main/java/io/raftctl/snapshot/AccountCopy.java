@@ -1,0 +1,142 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.Store;
+import io.raftd.accounts.Accounts;
+import io.raftd.accounts.Permission;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Login;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.AuthChange.Action;
+import io.raftd.protocol.wire.KeyPermission;
+import io.raftd.protocol.wire.Request;
+import io.raftd.text.Step;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.function.ToLongFunction;
+
+/**
+ * Gives a cluster without users those of a backup, and then lets the restore run.
+ *
+ * <p>Authentication is on before the first key is sent, so the keys are never open. The operator
+ * may have no login for the backup's users. The restore therefore runs as a temporary user, whose
+ * password only this process knows. If the process is killed, that user marks the copy as
+ * unfinished.
+ */
+final class AccountCopy {
+    private static final String TEMPORARY_USER = "raftctl-restore";
+
+    private final Globals globals;
+    private final ClusterClient client;
+    private final Login login = new Login(TEMPORARY_USER, UUID.randomUUID().toString());
+
+    AccountCopy(Globals globals, ClusterClient client) {
+        this.globals = globals;
+        this.client = client;
+    }
+
+    /** Returns whether the cluster has users, other than those of an unfinished copy. */
+    static boolean hasUsers(ClusterClient client) {
+        AccountList present = Store.plain(client).accounts();
+        return present.getEnabled()
+                || present.getUsersCount() > 0
+                        && present.getUsersList().stream()
+                                .noneMatch(user -> user.getName().equals(TEMPORARY_USER));
+    }
+
+    /** Copies the accounts, and returns the result of {@code restore}, which gets an admin. */
+    long around(Accounts saved, ToLongFunction<ClusterClient> restore) {
+        addUser(
+                change(Action.ADD_USER).setUser(TEMPORARY_USER).setPassword(login.password()),
+                List.of());
+        globals.invocation().changed();
+        saved.roles().forEach(this::addRole);
+        saved.users().forEach((name, user) -> {
+            if (!name.equals(TEMPORARY_USER)) {
+                addUser(
+                        change(Action.ADD_USER).setUser(name).setPasswordHash(user.hash()),
+                        user.roles());
+            }
+        });
+        if (!saved.isEnabled()) {
+            deleteTemporaryUser(client);
+            return restore.applyAsLong(client);
+        }
+        apply(change(Action.GRANT_ROLE).setUser(TEMPORARY_USER).setRole(Accounts.ROOT));
+        Outcome enabled = send(client, change(Action.ENABLE));
+        // If the answer is lost, the request is repeated, and then needs a login.
+        if (enabled.code() != ErrorCode.DENIED) {
+            Failure.check(enabled);
+        }
+        try (ClusterClient admin = globals.clients().as(login)) {
+            try {
+                if (!Store.plain(admin).accounts().getEnabled()) {
+                    throw new Failure(ErrorCode.FAILED, "authentication is still off")
+                            .withNext("run this command again");
+                }
+                return restore.applyAsLong(admin);
+            } catch (Failure e) {
+                throw e.then(Step.note(
+                        "the cluster now has the backup's users; log in as one with --user"));
+            } finally {
+                deleteTemporaryUser(admin);
+            }
+        }
+    }
+
+    private void addRole(String name, List<Permission> permissions) {
+        deleteIfPresent(change(Action.DELETE_ROLE).setRole(name));
+        apply(change(Action.ADD_ROLE).setRole(name));
+        for (Permission each : permissions) {
+            apply(change(Action.GRANT_PERMISSION)
+                    .setRole(name)
+                    .setPermission(KeyPermission.newBuilder()
+                            .setType(KeyPermission.Type.valueOf(each.type().name()))
+                            .setKeys(Txns.span(each.keys()))));
+        }
+    }
+
+    private void addUser(AuthChange.Builder add, List<String> roles) {
+        deleteIfPresent(change(Action.DELETE_USER).setUser(add.getUser()));
+        apply(add);
+        roles.forEach(
+                role -> apply(change(Action.GRANT_ROLE).setUser(add.getUser()).setRole(role)));
+    }
+
+    private void deleteIfPresent(AuthChange.Builder delete) {
+        Outcome outcome = send(client, delete);
+        if (outcome.code() != ErrorCode.NOT_FOUND) {
+            Failure.check(outcome);
+        }
+    }
+
+    /** A failure does not undo the restore, and nobody can log in as the user that remains. */
+    private void deleteTemporaryUser(ClusterClient admin) {
+        boolean interrupted = Thread.interrupted();
+        if (!send(admin, change(Action.DELETE_USER).setUser(TEMPORARY_USER)).ok()) {
+            globals.warn("A temporary user may remain; delete it with: raftctl user delete "
+                    + TEMPORARY_USER);
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void apply(AuthChange.Builder change) {
+        Failure.check(send(client, change));
+    }
+
+    private static AuthChange.Builder change(Action action) {
+        return AuthChange.newBuilder().setAction(action);
+    }
+
+    private static Outcome send(ClusterClient to, AuthChange.Builder change) {
+        return Store.plain(to).attempt(Request.newBuilder().setAuthChange(change));
+    }
+}

@@ -1,0 +1,56 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.backup.NodeAttempts;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.OutputFiles;
+import io.raftctl.offline.SnapshotFile;
+import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftd.files.AtomicFile;
+import io.raftd.storage.snapshot.SnapshotHeader;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+/**
+ * Gives a verified backup its name. It replaces no backup of another cluster, which may be all that
+ * is left of that cluster.
+ */
+final class BackupFile {
+    private BackupFile() {}
+
+    static void publish(Globals globals, AtomicFile file, Path target, Contents saved) {
+        try {
+            if (Files.exists(target)) {
+                keepIfForeign(globals, target, saved.clusterId());
+            }
+        } catch (IOException e) {
+            throw new NodeAttempts.FinalException(OutputFiles.failed(target, e));
+        }
+        file.publish();
+    }
+
+    private static void keepIfForeign(Globals globals, Path target, String cluster)
+            throws IOException {
+        String label = "unread";
+        String kind = "unreadable file";
+        if (Files.isReadable(target)) {
+            SnapshotHeader old = SnapshotFile.header(target);
+            if (old == null || old.cluster().toString().equals(cluster)) {
+                return;
+            }
+            label = old.cluster().toString().substring(0, 8);
+            kind = "backup of cluster " + label;
+        }
+        // Without the ending .snap, the file is not among the backups of its directory.
+        String name = target.getFileName() + "." + label;
+        Path kept = target.resolveSibling(name);
+        for (int copy = 2; Files.exists(kept, LinkOption.NOFOLLOW_LINKS); copy++) {
+            kept = target.resolveSibling(name + "." + copy);
+        }
+        Files.move(target, kept);
+        globals.invocation().changed();
+        globals.warn("Kept the " + kind + " as " + kept);
+    }
+}
