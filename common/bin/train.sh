@@ -10,6 +10,8 @@ unset RAFTCTL_CLUSTER
 export RAFTCTL_TLS=off RAFTCTL_CONTEXT=none
 export RAFTCTL_CONFIG="$scripts/training-contexts.toml"
 export RAFTCTL_NODE_FILES="$scripts/training-node.toml"
+# No cluster can miss these nodes, so they need not wait for calls before they found one.
+export RAFTD_NEW_NODE=1
 
 # A cache must hold no machine code, because it may be used on an older processor than this one.
 aot_flags="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 final class AssemblySettings {
     private static final Logger log = LoggerFactory.getLogger(AssemblySettings.class);
 
+    /** The variable that the playground, the training run and tests set at a node's first start. */
+    private static final String NEW_NODE = "RAFTD_NEW_NODE";
+
     private AssemblySettings() {}
 
     static StoredData.Options storage(DaemonConfig config, Executor flush) {
@@ -84,6 +87,7 @@ final class AssemblySettings {
                 memory.logCache());
         return new NodeOptions(
                 address(config, member).toString(),
+                config.addresses().own().toString(),
                 config.seeds().bootstrap(),
                 settings,
                 memory.pendingWrites(),
@@ -93,6 +97,7 @@ final class AssemblySettings {
                         config.limits().state().maxBytes()),
                 config.limits().state(),
                 config.seeds().autopilot(),
-                config.seeds().join().stream().map(Endpoint::toString).toList());
+                config.seeds().join().stream().map(Endpoint::toString).toList(),
+                System.getenv(NEW_NODE) != null);
     }
 }

@@ -95,6 +95,7 @@ final class Daemon {
     private final LazyRpcServer etcd;
     private final Listener listener;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final CompletableFuture<Void> founded = new CompletableFuture<>();
     private volatile boolean repairing;
     private volatile LostFiles lostFiles = LostFiles.NONE;
 
@@ -279,6 +280,11 @@ final class Daemon {
         });
     }
 
+    /** Completes once {@link Node#isFoundingAlone} is false. Any thread may call this. */
+    CompletableFuture<Void> founded() {
+        return founded;
+    }
+
     /** Changes the node's leader priority. Any thread may call this. */
     void prioritize(int priority) {
         loop.execute(() -> {
@@ -307,6 +313,9 @@ final class Daemon {
         repairing = node.isRepairing();
         lostFiles = node.lostFiles();
         assembly.afterTurn(clients::flush);
+        if (!founded.isDone() && !node.isFoundingAlone()) {
+            founded.complete(null);
+        }
         if (node.isRemoved()) {
             nodeLoop.stop();
             fatal.accept(ExitException.removed(config));

@@ -322,8 +322,6 @@ final class Service {
         if (reloadRequested) {
             reload();
         }
-        String line = readyLine(loop.submit(made::status).get());
-        log.info("ready, listening on {} with {}", config.listen(), sockets.kind());
         Identity.Parent parent = found.opened().storage().parent();
         if (parent != null) {
             log.info("this directory was created from the state {}", parent);
@@ -331,6 +329,13 @@ final class Service {
         NodeSampler sampler = new NodeSampler(loop, () -> made.sample(allFsyncs));
         pages.readWith(made::tryRead);
         monitors.forEach(monitor -> monitor.started(sampler));
+        // A script may use a new cluster of one as soon as its start has returned.
+        CompletableFuture.anyOf(made.founded(), exit).get();
+        if (exit.isDone()) {
+            return;
+        }
+        String line = readyLine(loop.submit(made::status).get());
+        log.info("ready, listening on {} with {}", config.listen(), sockets.kind());
         System.out.print(SystemdJournal.STDOUT.mark(Level.INFO, line + "\n"));
         ready.write(line);
         diagnostics.started();

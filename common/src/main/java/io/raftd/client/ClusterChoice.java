@@ -154,7 +154,7 @@ final class ClusterChoice {
     private boolean hasMember(ByteString cluster, String address) {
         for (Welcome welcome : answers.values()) {
             if (welcome.getCluster().equals(cluster)) {
-                for (MemberInfo member : welcome.getMembersList()) {
+                for (MemberInfo member : members(welcome)) {
                     if (member.getAddress().equals(address)) {
                         return true;
                     }
@@ -180,6 +180,13 @@ final class ClusterChoice {
             text.append(')');
         }
         return text.toString();
+    }
+
+    /** Returns the members that a node has named, whether they are confirmed or not. */
+    static List<MemberInfo> members(Welcome welcome) {
+        return welcome.getMembersCount() > 0
+                ? welcome.getMembersList()
+                : welcome.getUnconfirmedMembersList();
     }
 
     /** Formats a cluster id for a message. */

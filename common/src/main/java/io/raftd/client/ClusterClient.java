@@ -192,6 +192,7 @@ public final class ClusterClient implements Closeable {
         long now = engine.nanoTime();
         RetryingRequest retrying = new RetryingRequest(
                 engine.routes(), RetryPolicy.of(request), node, now, timeout.toNanos());
+        retrying.askUnconfirmed(RetryPolicy.mayGoAnywhere(request));
         Consumer<String> listener = onInterim;
         Request sent = request;
         if (listener != null) {

@@ -49,7 +49,7 @@ public final class ClusterMemory {
         strict &= routes.isStrict();
         if (routes.isSettled() && !routes.members().isEmpty()) {
             cluster = routes.cluster();
-            members = routes.members();
+            members = routes.hasUnconfirmedMembers() ? members : routes.members();
         }
     }
 }

@@ -134,12 +134,14 @@ final class PinnedConnection {
     }
 
     private Peer peer(int number) {
-        List<Peer> peers = List.copyOf(routes.peers());
+        List<Peer> peers = routes.peers().stream()
+                .filter(peer -> !routes.isUnconfirmed(peer))
+                .toList();
         return peers.get(number % peers.size());
     }
 
     private void refused(Endpoint from, Response response, long now) {
-        if (routes.followRedirect(response)
+        if (routes.followRedirect(from, response)
                 && aim == Aim.LEADER
                 && (routes.leader() == null || isWrongNode(from))) {
             state = State.MOVING;

@@ -46,4 +46,17 @@ enum RetryPolicy {
             case EVENTS_READ, MESSAGES_READ, INJECT_FAULTS, MEMBER_MOVED, OP_NOT_SET -> READ;
         };
     }
+
+    /**
+     * Returns whether the request may go to members that only a possible copy has named. That holds
+     * for what an operator needs to look at the cluster, and to record a move.
+     */
+    static boolean mayGoAnywhere(RequestOrBuilder request) {
+        return switch (request.getOpCase()) {
+            case STATUS, BARRIER, DIAGNOSE, EVENTS_READ, MESSAGES_READ, LOG_STATS -> true;
+            case SNAPSHOT_LIST, ACTIVITY_READ, MEMBER_MOVED -> true;
+            case CHANGE_MEMBERS -> request.getChangeMembers().hasUpdate();
+            default -> false;
+        };
+    }
 }

@@ -73,6 +73,7 @@ final class RetryingRequest implements RequestDriver {
     /** The leader according to the latest redirect. */
     private @Nullable Peer namedLeader;
 
+    private boolean asksUnconfirmed;
     private boolean expired;
     private boolean renewed;
     private @Nullable Outcome outcome;
@@ -146,6 +147,11 @@ final class RetryingRequest implements RequestDriver {
         hedgeDelay = delay;
     }
 
+    /** Lets the request go to unconfirmed members too. See {@link RetryPolicy#mayGoAnywhere}. */
+    void askUnconfirmed(boolean allowed) {
+        asksUnconfirmed = allowed;
+    }
+
     /** Sets who is told why the timeout has started anew. */
     void onInterim(Consumer<String> listener) {
         onInterim = listener;
@@ -195,7 +201,7 @@ final class RetryingRequest implements RequestDriver {
         Advice said = WireAdvice.of(response);
         at.cause = said.toString();
         ErrorCode code = ErrorCode.of(response.getCode());
-        if (routes.followRedirect(response)) {
+        if (routes.followRedirect(from, response)) {
             namedLeader = routes.leader();
         }
         // A node that waits to join knows nothing of the cluster, so its advice would mislead.
@@ -331,7 +337,11 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private boolean isOpen(Peer peer) {
-        return peer.state == LinkState.OPEN && !isForeign(peer);
+        return peer.state == LinkState.OPEN && !isForeign(peer) && !isOffLimits(peer);
+    }
+
+    private boolean isOffLimits(Peer peer) {
+        return !asksUnconfirmed && routes.isUnconfirmed(peer);
     }
 
     /**
@@ -343,11 +353,11 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /**
-     * Returns whether the peer is in the wrong cluster or has rejected the handshake. Retrying at
-     * such a peer is pointless.
+     * Returns whether the peer is in the wrong cluster, is unconfirmed or has rejected the
+     * handshake. Retrying at such a peer is pointless.
      */
     private boolean isBarred(Peer peer) {
-        return isForeign(peer) || peer.isBarred(start);
+        return isForeign(peer) || isOffLimits(peer) || peer.isBarred(start);
     }
 
     private boolean isWaiting() {
@@ -469,6 +479,12 @@ final class RetryingRequest implements RequestDriver {
     private void endFor(Peer barred) {
         if (isForeign(barred)) {
             result.end(ErrorCode.MISMATCH, Advice.of(routes.mismatch(barred.node, barred.cluster)));
+        } else if (isOffLimits(barred)) {
+            result.end(
+                    ErrorCode.MISMATCH,
+                    Advice.of(
+                            barred.node + " is known only from a node that has moved or is a copy",
+                            "if you mean that cluster, add -e " + barred.endpoint));
         } else {
             result.end(barred.failure, barred.cause);
         }
@@ -559,7 +575,9 @@ final class RetryingRequest implements RequestDriver {
     private List<EndpointCause> causes() {
         List<EndpointCause> causes = new ArrayList<>();
         for (Peer peer : routes.peers()) {
-            causes.add(new EndpointCause(peer.endpoint, cause(peer)));
+            if (!isOffLimits(peer)) {
+                causes.add(new EndpointCause(peer.endpoint, cause(peer)));
+            }
         }
         return causes;
     }

@@ -10,9 +10,11 @@ import io.raftd.protocol.wire.Welcome;
 import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * A client's knowledge of a cluster: the nodes, the state of each connection, and the leader. All
  * requests of a client share one table. If the endpoints belong to different clusters,
  * {@link ClusterChoice} chooses the cluster to use.
+ *
+ * <p>A node at an address that its cluster has not recorded may be a copy. The members that only
+ * such a node has led to are <i>unconfirmed</i>, and get no request for data.
  *
  * <p>This class does no I/O. Times are in ns unless a name ends in "Ms".
  */
@@ -40,6 +45,12 @@ final class RoutingTable {
     private boolean strict;
     private long firstNamedAt;
     private List<Endpoint> members = List.of();
+
+    /** The clusters whose members a configured endpoint has named as unconfirmed. */
+    private final Set<ByteString> doubted = new HashSet<>();
+
+    /** The clusters whose members or leader a configured endpoint has named without that doubt. */
+    private final Set<ByteString> confirmed = new HashSet<>();
 
     private @Nullable Peer leader;
     private long clusterTimeMs;
@@ -68,6 +79,9 @@ final class RoutingTable {
 
         /** The node's address in the configuration, empty if unknown. A tunnel has another. */
         String address = "";
+
+        /** Whether the client knows this endpoint only from another node. */
+        private boolean learned;
 
         /** Whether the node offered to relay, in the latest handshake. */
         boolean relays;
@@ -262,6 +276,15 @@ final class RoutingTable {
         return false;
     }
 
+    /** Returns whether only a node that may be a copy has led to this peer. */
+    boolean isUnconfirmed(Peer peer) {
+        return peer.learned && hasUnconfirmedMembers();
+    }
+
+    boolean hasUnconfirmedMembers() {
+        return !doubted.isEmpty() && doubted.contains(cluster()) && !confirmed.contains(cluster());
+    }
+
     /** Returns the presumed leader, or null. */
     @Nullable
     Peer leader() {
@@ -395,7 +418,9 @@ final class RoutingTable {
             firstNamedAt = now;
         }
         heard(to, welcome);
-        if (welcome.hasLeader() && !choice.isForeign(welcome.getCluster())) {
+        if (welcome.hasLeader()
+                && !choice.isForeign(welcome.getCluster())
+                && !isUnconfirmed(peer)) {
             leader = learn(welcome.getLeader());
         }
     }
@@ -403,6 +428,11 @@ final class RoutingTable {
     /** Records the cluster id and the member list that a node reported. */
     void heard(Endpoint from, Welcome welcome) {
         peer(from).cluster = welcome.getCluster();
+        if (welcome.getUnconfirmedMembersCount() > 0 && !peer(from).learned) {
+            doubted.add(welcome.getCluster());
+        } else if (welcome.getMembersCount() > 0) {
+            confirm(peer(from));
+        }
         ByteString former = choice.chosen();
         choice.answered(from, welcome);
         if (!former.isEmpty() && !former.equals(choice.chosen())) {
@@ -411,6 +441,12 @@ final class RoutingTable {
             choice.own().forEach(this::learnMembers);
         } else if (!choice.isForeign(welcome.getCluster())) {
             learnMembers(welcome);
+        }
+    }
+
+    private void confirm(Peer by) {
+        if (!isUnconfirmed(by)) {
+            confirmed.add(by.cluster);
         }
     }
 
@@ -425,7 +461,7 @@ final class RoutingTable {
     private void learnMembers(Welcome welcome) {
         clusterTimeMs = Math.max(clusterTimeMs, welcome.getClusterTimeMs());
         List<Endpoint> reported = new ArrayList<>();
-        for (MemberInfo member : welcome.getMembersList()) {
+        for (MemberInfo member : ClusterChoice.members(welcome)) {
             Peer peer = learn(member);
             if (peer != null) {
                 reported.add(peer.endpoint);
@@ -480,12 +516,16 @@ final class RoutingTable {
     /**
      * Updates the leader from a NOT_LEADER or NO_LEADER answer. Returns false for other answers.
      */
-    boolean followRedirect(Response response) {
+    boolean followRedirect(Endpoint from, Response response) {
         ErrorCode code = ErrorCode.of(response.getCode());
         if (code != ErrorCode.NOT_LEADER && code != ErrorCode.NO_LEADER) {
             return false;
         }
-        leader = response.hasLeader() ? learn(response.getLeader()) : null;
+        boolean redirects = response.hasLeader() && !isUnconfirmed(peer(from));
+        if (redirects) {
+            confirm(peer(from));
+        }
+        leader = redirects ? learn(response.getLeader()) : null;
         return true;
     }
 
@@ -502,12 +542,15 @@ final class RoutingTable {
                 return peer;
             }
         }
-        Peer peer;
+        Endpoint endpoint;
         try {
-            peer = peer(Endpoint.parse(member.getAddress()));
+            endpoint = Endpoint.parse(member.getAddress());
         } catch (IllegalArgumentException invalidAddress) {
             return null;
         }
+        boolean known = peers.containsKey(endpoint);
+        Peer peer = peer(endpoint);
+        peer.learned |= !known;
         peer.address = peer.endpoint.toString();
         if (peer.node.isEmpty()) {
             peer.node = member.getNode();

@@ -84,6 +84,38 @@ class RetryingRequestTest {
     }
 
     @Test
+    void sendsNoWriteToMembersThatOnlyAPossibleCopyHasNamed() {
+        Endpoint original = openCopyThatNames("d");
+        assertThat(dials()).doesNotContain(original);
+
+        // An earlier request for the status has connected to it.
+        open(original, "d", "d");
+        send(A);
+        answer(A, ErrorCode.NO_LEADER, null);
+        assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
+
+        request.askUnconfirmed(true);
+        expectSend(original);
+    }
+
+    @Test
+    void followsAMovedNodeOnceItNamesALeader() {
+        Endpoint leader = openCopyThatNames("d");
+        send(A);
+        answer(A, ErrorCode.NOT_LEADER, "d");
+        assertThat(dials()).contains(leader);
+    }
+
+    private Endpoint openCopyThatNames(String other) {
+        Welcome.Builder welcome = Welcome.newBuilder().setNode("a");
+        routes.opened(A, welcome.addUnconfirmedMembers(member(other)).build(), now);
+        dials();
+        Endpoint named = Endpoint.parse(member(other).getAddress());
+        assertThat(routes.peer(named).state).isEqualTo(RoutingTable.LinkState.CLOSED);
+        return named;
+    }
+
+    @Test
     void followsTheHintOfANodeThatDoesNotLead() {
         openAll(null);
         send(A);

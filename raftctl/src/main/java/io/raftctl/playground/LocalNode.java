@@ -113,6 +113,10 @@ public final class LocalNode {
         command.addAll(options);
         ProcessBuilder raftd = new ProcessBuilder(Host.LOCAL.detached(command));
         raftd.environment().put("RAFTD_SHARED_BY", Integer.toString(nodes));
+        if (!Files.exists(logFile())) {
+            // No cluster can miss this node, so it need not wait for calls before it founds one.
+            raftd.environment().put("RAFTD_NEW_NODE", "1");
+        }
         List<String> logger = Host.LOCAL.detached(
                 List.of("sh", "-c", CAPPED_LOG, LOGGER_NAME, logFile().toString()));
         try {

@@ -3,6 +3,7 @@ package io.raftctl.docs;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.raftctl.house.Sources;
+import io.raftd.fixture.LiveNode;
 import io.raftd.testing.FreePorts;
 import io.raftd.testing.Subprocess;
 import java.io.IOException;
@@ -113,6 +114,7 @@ final class ExampleSandbox implements AutoCloseable {
                 .mergeErrors()
                 .output(script.resolveSibling("shell.out"))
                 .clearEnv("JAVA_HOME", "RAFTD_JAVA_OPTS")
+                .env(LiveNode.NEW)
                 .env("HOME", home.toString())
                 .env("TMPDIR", home.toString())
                 .env("RAFTCTL_NODE_FILES", "/dev/null")

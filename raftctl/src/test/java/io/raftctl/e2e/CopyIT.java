@@ -93,6 +93,27 @@ class CopyIT {
     }
 
     @Test
+    void copyOfAStoppedMemberLeadsNoClientToTheOriginalUntilItIsRecorded() {
+        LiveNode copy = original.move("n1", 4);
+        copy.start();
+        String at = copy.address();
+
+        assertThat(original.ctl("-e", at, "kv", "put", "a", "stray", "--timeout", "2s")
+                        .err())
+                .contains("member update n1 " + at);
+        assertThat(original.ctl("-e", at, "member", "remove", "n1", "--yes", "--timeout", "2s")
+                        .exit())
+                .isNotZero();
+        String members = "http://" + at + "/v3/cluster/member/list";
+        assertThat(Subprocess.of("curl", "-s", members, "-d", "{}").succeed())
+                .doesNotContain(original.get("n2").address());
+        assertThat(original.ctl("-e", at, "doctor").out()).contains("member update n1 " + at);
+
+        original.succeed("-e", at, "member", "update", "n1", at);
+        assertThat(original.succeed("-e", at, "kv", "get", "a").out()).startsWith("old");
+    }
+
+    @Test
     void restoredMemberServesOnlyOnceTheOldClusterHasNoLeader() throws IOException {
         LiveNode n1 = original.get("n1");
         String backup = original.directory().resolve("backup.snap").toString();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.process.Host;
+import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
 import io.raftd.testing.FreePorts;
 import java.io.IOException;
@@ -38,6 +39,7 @@ abstract class ScriptedNode {
         node = "raftd --id n1 --listen %1$s --bootstrap n1=%1$s --data n1 --pid-file %2$s/pid"
                 .formatted(address, dir);
         environment.put("RAFTD_JAVA_OPTS", JAVA_OPTS);
+        environment.putAll(LiveNode.NEW);
         environment.put("RAFTCTL_ENDPOINTS", address);
         environment.put("TMPDIR", Files.createDirectory(dir.resolve("tmp")).toString());
     }

@@ -66,7 +66,12 @@ public record DaemonConfig(
             Endpoint listen,
             Endpoint advertise,
             boolean advertised,
-            @Nullable Endpoint metrics) {}
+            @Nullable Endpoint metrics) {
+        /** Returns the address that the node was given as its own, whatever a list says. */
+        public Endpoint own() {
+            return advertised ? advertise : listen;
+        }
+    }
 
     /**
      * The peers that this node contacts to form, join or find a cluster. At least one of the two

@@ -33,8 +33,9 @@ final class ClusterService {
     }
 
     private static void listMembers(EtcdCall call) {
-        Configuration members = call.backend().status().membership().configuration();
-        if (members == null) {
+        NodeStatus now = call.backend().status();
+        Configuration members = now.membership().configuration();
+        if (members == null || now.isAtUnrecordedAddress()) {
             call.fail(EtcdErrors.NO_LEADER);
             return;
         }
@@ -42,11 +43,14 @@ final class ClusterService {
         MemberListResponse.Builder response =
                 MemberListResponse.newBuilder().setHeader(call.backend().header());
         for (Member member : members.members()) {
+            // A copy of an only voter leads at once, and must not name its original either.
+            boolean alone = members.members().size() == 1 && member.replica().equals(now.self());
+            String address = alone ? now.address() : member.address();
             response.addMembersBuilder()
                     .setID(EtcdIds.of(member.replica().disk()))
                     .setName(member.replica().node())
-                    .addPeerURLs(scheme + member.address())
-                    .addClientURLs(scheme + member.address())
+                    .addPeerURLs(scheme + address)
+                    .addClientURLs(scheme + address)
                     .setIsLearner(!members.isVoter(member.replica()));
         }
         call.reply(response.build());

@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * directory). Any node that has the entry sends it to the empty nodes that the entry names, and to
  * no other empty node.
  *
- * <p>With the autopilot, a cluster calls the addresses of its missing members. Nothing is formed
- * until one listed node has gone without such a call for a while, because otherwise all of them may
- * be members that have lost their disks.
+ * <p>A cluster keeps calling the addresses of its missing members. Nothing is formed until one
+ * listed node has gone without such a call for a while, because otherwise all of them may be
+ * members that have lost their disks.
  *
  * <p>A node that is added later starts with an empty log. The leader notifies that node once the
  * new configuration is committed.
@@ -65,6 +65,7 @@ final class Bootstrap {
     private long quietFrom;
     private @Nullable String caller;
     private long greetAt;
+    private boolean listens;
 
     /** Whether this node has heard from another for the first time since its last greeting. */
     private boolean hasNews;
@@ -80,10 +81,11 @@ final class Bootstrap {
         this.options = options;
         this.transport = transport;
         this.greetAt = now;
-        // Followers miss their leader within two election timeouts, and then apply twice a second.
-        this.quietTime = options.autopilot()
-                ? 3 * Math.max(options.settings().electionTimeout(), 1_000_000_000)
-                : 0;
+        // A member gives up a silent connection within two election timeouts, and then dials at
+        // least once in each.
+        this.quietTime = options.knownNew()
+                ? 0
+                : 3 * Math.max(options.settings().electionTimeout(), 1_000_000_000);
         this.quietFrom = now + quietTime;
         this.list = options.bootstrap().stream().map(Listed::toString).toList();
         this.hint = list.isEmpty()
@@ -95,7 +97,7 @@ final class Bootstrap {
 
     /** Notes that a cluster misses a member at this address. */
     void called(Application call) {
-        if (call.cluster() != null && options.autopilot()) {
+        if (call.cluster() != null && !options.knownNew()) {
             caller = call.address();
             quietFrom = greetAt + quietTime;
         }
@@ -164,6 +166,11 @@ final class Bootstrap {
     Target turn(long now, long wallMillis, Supplier<UUID> ids) {
         if (target != null) {
             return target;
+        }
+        if (!listens) {
+            // The port opens only just before the first turn.
+            listens = true;
+            quietFrom = now + quietTime;
         }
         if (hasNews || now - greetAt >= 0) {
             hasNews = false;
@@ -250,8 +257,8 @@ final class Bootstrap {
                 && areAllMissed(greetAt)) {
             return Advice.of(
                     "the cluster at " + caller + " misses a member at each address in --bootstrap",
-                    "restart these nodes with --join " + caller
-                            + ", or remove those members there");
+                    "restart these nodes with --join " + caller + ", or remove those members there",
+                    "if you no longer need that cluster, stop its nodes");
         }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()

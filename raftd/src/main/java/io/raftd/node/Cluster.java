@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Cluster {
     final UUID id;
     final Raft raft;
+    final OwnAddress address;
     final AppliedState machine;
     final StateLimit limit;
     final FeatureLevelRaiser levelRaiser;
@@ -48,6 +49,7 @@ final class Cluster {
         health = new MemberHealth(raft, disk.watch());
         this.id = id;
         this.raft = raft;
+        address = new OwnAddress(raft, options);
         Snapshot snapshot = raft.snapshot();
         machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
         capabilities =
@@ -57,7 +59,8 @@ final class Cluster {
         upkeep = new Upkeep(raft, machine, limit, levelRaiser, now);
         writes = new WriteQueue(raft, machine, levelRaiser, options, now);
         pressure = new DiskPressure(ports.space(), raft, machine);
-        requests = new PendingRequests(raft, machine, pressure, writes, limit, levelRaiser, health);
+        requests = new PendingRequests(
+                raft, machine, pressure, writes, limit, levelRaiser, health, address);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         repair = new FileRepair(raft, disk, ports.repair(), snapshots, files);
         memoryBackup = new MemoryBackup(ports, raft, machine);

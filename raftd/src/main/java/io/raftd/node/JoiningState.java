@@ -170,6 +170,11 @@ final class JoiningState {
         return damage == null ? "" : damage.defect();
     }
 
+    /** See {@link Node#isFoundingAlone}. */
+    boolean isFoundingAlone() {
+        return bootstrap.foundsAlone() && state() == MemberState.FORMING;
+    }
+
     MemberState state() {
         return damage == null ? bootstrap.state() : MemberState.DAMAGED;
     }

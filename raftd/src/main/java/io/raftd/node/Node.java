@@ -282,6 +282,7 @@ public final class Node {
         if (discovery != null && discovery.tick(now)) {
             c.autopilot.tick(discovery);
         }
+        c.address.turn();
         c.upkeep.addTo(c.requests, now);
         Input admitted = c.writes.next();
         if (admitted != null) {
@@ -438,6 +439,11 @@ public final class Node {
         return cluster == null
                 ? status.withoutCluster(joining, priority)
                 : status.inCluster(cluster, priority, removed);
+    }
+
+    /** Returns whether the node will soon be a cluster of one, unless a former cluster calls. */
+    public boolean isFoundingAlone() {
+        return cluster == null && joining.isFoundingAlone();
     }
 
     /** Returns the node's condition after the last turn. */

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
  * The settings with which a node starts.
  *
  * @param address where other nodes reach this node
+ * @param ownAddress the advertised address if one was given, or else the one that the node binds.
+ *     It differs from {@code address} if that was taken from the bootstrap list.
  * @param bootstrap the nodes that form a new cluster, including this node. If the list is empty,
  *     the node waits for an existing cluster to add it. The list is ignored once the node belongs
  *     to a cluster.
@@ -20,9 +22,11 @@ import java.util.stream.Stream;
  * @param state the size limit of the replicated state
  * @param autopilot whether the node has the autopilot
  * @param join the addresses at which it looks for its cluster, besides those in {@code bootstrap}
+ * @param knownNew whether the node is known never to have run, so that no cluster can miss it
  */
 public record NodeOptions(
         String address,
+        String ownAddress,
         List<Listed> bootstrap,
         Settings settings,
         long inboxBytes,
@@ -30,8 +34,9 @@ public record NodeOptions(
         PeerCapabilities capabilities,
         StateBudget state,
         boolean autopilot,
-        List<String> join) {
-    /** Creates options without the autopilot. */
+        List<String> join,
+        boolean knownNew) {
+    /** Creates the options of a new node without the autopilot. */
     public NodeOptions(
             String address,
             List<Listed> bootstrap,
@@ -42,6 +47,7 @@ public record NodeOptions(
             StateBudget state) {
         this(
                 address,
+                address,
                 bootstrap,
                 settings,
                 inboxBytes,
@@ -49,7 +55,8 @@ public record NodeOptions(
                 capabilities,
                 state,
                 false,
-                List.of());
+                List.of(),
+                true);
     }
 
     /** Returns the addresses of both lists. */
@@ -73,6 +80,7 @@ public record NodeOptions(
     public NodeOptions withState(StateBudget budget) {
         return new NodeOptions(
                 address,
+                ownAddress,
                 bootstrap,
                 settings,
                 inboxBytes,
@@ -80,7 +88,8 @@ public record NodeOptions(
                 capabilities,
                 budget,
                 autopilot,
-                join);
+                join,
+                knownNew);
     }
 
     public NodeOptions {

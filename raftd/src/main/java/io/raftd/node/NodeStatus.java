@@ -41,6 +41,11 @@ public record NodeStatus(
         return leadership.role();
     }
 
+    /** See {@link Lifecycle#unrecordedAddress}. */
+    public boolean isAtUnrecordedAddress() {
+        return lifecycle.unrecordedAddress() != null;
+    }
+
     public long term() {
         return leadership.term();
     }
@@ -85,13 +90,17 @@ public record NodeStatus(
      * @param bootstrap the nodes with which it would found a cluster
      * @param tasks what its autopilot does for other nodes; empty unless this node leads
      * @param damage the first defect of its files while it waits for a rebuild, or else ""
+     * @param unrecordedAddress the node's address if the cluster has recorded another, and the node
+     *     has had no leader since its start; or else null. Such a node has either moved, or runs on
+     *     a copy of a member's directory, so it must not lead clients to the other members' data.
      */
     public record Lifecycle(
             List<NodeOptions.Listed> bootstrap,
             boolean autopilot,
             List<Task> tasks,
-            String damage) {
-        public static final Lifecycle MANUAL = new Lifecycle(List.of(), false, List.of(), "");
+            String damage,
+            @Nullable String unrecordedAddress) {
+        public static final Lifecycle MANUAL = new Lifecycle(List.of(), false, List.of(), "", null);
     }
 
     /**

@@ -41,6 +41,7 @@ final class PendingRequests {
     private final DiskPressure disk;
     private final StateLimit limit;
     private final WriteQueue queue;
+    private final OwnAddress address;
     private final List<Input.Propose> commands = new ArrayList<>();
     private final ProposedCommands proposed;
     private final Map<Long, List<Waiting>> asked = new HashMap<>();
@@ -76,7 +77,9 @@ final class PendingRequests {
             WriteQueue queue,
             StateLimit limit,
             FeatureLevelRaiser levelRaiser,
-            MemberHealth health) {
+            MemberHealth health,
+            OwnAddress address) {
+        this.address = address;
         this.raft = raft;
         this.machine = machine;
         this.disk = disk;
@@ -181,7 +184,7 @@ final class PendingRequests {
     Refusal notLeader() {
         ReplicaId leader = raft.leader();
         if (leader == null) {
-            return new Refusal(Reason.NO_LEADER, "no leader");
+            return address.noLeader();
         }
         Member member = raft.configuration().member(leader);
         return raft.roleName() == RoleName.LEADER

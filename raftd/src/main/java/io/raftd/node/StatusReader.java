@@ -10,10 +10,10 @@ import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Collects a {@link NodeStatus} from the parts of a node. It changes none of them. */
 final class StatusReader {
@@ -62,7 +62,7 @@ final class StatusReader {
                 new NodeStatus.Alarms(
                         space.isFull(), false, disk.stalledMs(), LostFiles.NONE, joining.hint()),
                 PendingWork.NONE,
-                lifecycle(List.of(), joining.defect()));
+                lifecycle(List.of(), joining.defect(), null));
     }
 
     NodeStatus inCluster(Cluster c, int priority, boolean removed) {
@@ -105,11 +105,13 @@ final class StatusReader {
                         c.repair.status(),
                         null),
                 new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()),
-                lifecycle(c.autopilot.tasks(), ""));
+                lifecycle(c.autopilot.tasks(), "", c.address.unrecorded()));
     }
 
-    private NodeStatus.Lifecycle lifecycle(List<Task> tasks, String damage) {
-        return new NodeStatus.Lifecycle(options.bootstrap(), options.autopilot(), tasks, damage);
+    private NodeStatus.Lifecycle lifecycle(
+            List<Task> tasks, String damage, @Nullable String unrecorded) {
+        return new NodeStatus.Lifecycle(
+                options.bootstrap(), options.autopilot(), tasks, damage, unrecorded);
     }
 
     private static MemberState state(Raft raft) {

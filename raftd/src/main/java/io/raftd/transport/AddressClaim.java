@@ -1,12 +1,17 @@
 package io.raftd.transport;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.BootstrapMessage.Application;
+import io.raftd.node.port.BootstrapMessage.Condition;
+import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Advice;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * node's id, but names a data directory that this node no longer has. This class calls such a HELLO
  * a claim.
  *
- * <p>Claims occur when the first node of a cluster restarts on an empty directory and bootstraps a
- * second cluster, or when one member is restored from a backup. Clients that know only the node's
+ * <p>A claim keeps an empty node from founding a cluster. But the node may have founded one while
+ * the others were down, or have been restored from a backup. Clients that know only the node's
  * address would then write to the wrong cluster, so the node refuses those clients. This class does
  * no I/O and reads no clock.
  */
@@ -116,19 +121,53 @@ public final class AddressClaim {
         return true;
     }
 
+    /**
+     * Returns a claim on an empty node in the form in which the autopilot calls a missing member.
+     * Returns null for any other HELLO.
+     */
+    static @Nullable Application asCall(Hello hello, NodeStatus self) {
+        if (self.cluster() != null
+                || self.state() == MemberState.DAMAGED
+                || !isForThisNode(hello, self)) {
+            return null;
+        }
+        try {
+            return target(hello).equals(self.self())
+                    ? null
+                    : new Application(
+                            ReplicaIdCodec.replica(hello.getNode(), hello.getDisk()),
+                            Endpoint.parseStored(hello.getAddress()).toString(),
+                            Uuids.uuid(hello.getCluster()),
+                            Condition.LEADERLESS,
+                            new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes()),
+                            List.of());
+        } catch (IllegalArgumentException malformed) {
+            // The handshake rejects a malformed HELLO and reports the reason.
+            return null;
+        }
+    }
+
+    private static boolean isForThisNode(Hello hello, NodeStatus self) {
+        return hello.getPurpose() == Hello.Purpose.PEER
+                && hello.getTargetNode().equals(self.self().node());
+    }
+
+    private static ReplicaId target(Hello hello) {
+        return ReplicaIdCodec.replica(hello.getTargetNode(), hello.getTargetDisk());
+    }
+
     /** Returns the sender's cluster id if the HELLO is a claim, or null otherwise. */
     private @Nullable UUID claimant(Hello hello, NodeStatus self) {
         Configuration configuration = self.membership().configuration();
-        if (hello.getPurpose() != Hello.Purpose.PEER
+        if (!isForThisNode(hello, self)
                 || self.cluster() == null
                 || configuration == null
-                || configuration.members().size() != 1
-                || !hello.getTargetNode().equals(self.self().node())) {
+                || configuration.members().size() != 1) {
             return null;
         }
         try {
             UUID cluster = Uuids.uuid(hello.getCluster());
-            ReplicaId target = ReplicaIdCodec.replica(hello.getTargetNode(), hello.getTargetDisk());
+            ReplicaId target = target(hello);
             Endpoint.parseStored(hello.getAddress());
             boolean claims = cluster.equals(parent)
                     ? hello.getLeadsTarget()

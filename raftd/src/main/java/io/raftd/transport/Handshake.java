@@ -264,7 +264,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                     ctx,
                     denial == null
                             ? full
-                            : full.toBuilder().clearMembers().clearLeader().build());
+                            : full.toBuilder()
+                                    .clearMembers()
+                                    .clearUnconfirmedMembers()
+                                    .clearLeader()
+                                    .build());
         } else if (denial == null) {
             ctx.pipeline()
                     .addAfter(

@@ -157,7 +157,7 @@ public record HandshakeInfo(
                 .setClusterTimeMs(now.machine().clusterTimeMs())
                 .setMaxRequestBytes(maxRequestBytes)
                 .setProcess(process)
-                .setRelays(true);
+                .setRelays(!now.isAtUnrecordedAddress());
         if (now.cluster() != null) {
             welcome.setCluster(Uuids.bytes(now.cluster()));
         }
@@ -165,7 +165,11 @@ public record HandshakeInfo(
         if (configuration != null) {
             for (Member m : configuration.members()) {
                 MemberInfo info = info(m, configuration.isVoter(m.replica()));
-                welcome.addMembers(info);
+                if (now.isAtUnrecordedAddress()) {
+                    welcome.addUnconfirmedMembers(info);
+                } else {
+                    welcome.addMembers(info);
+                }
                 if (m.replica().equals(now.leader())) {
                     welcome.setLeader(info);
                 }

@@ -10,7 +10,10 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.unix.Errors;
 import io.raftd.capacity.MemoryPlan;
 import io.raftd.capacity.clients.Pool;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.port.BootstrapMessage.Application;
 import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
@@ -206,11 +209,15 @@ public final class Listener {
 
     /**
      * Uses the HELLO to detect that another cluster still counts this node as a member. In that
-     * case, clients that sent no cluster id are disconnected, because they may have meant the other
-     * cluster.
+     * case, an empty node founds no cluster. Any other disconnects the clients that sent no cluster
+     * id, because they may have meant the other cluster.
      */
     void onHello(Hello hello) {
-        if (claim.heard(hello, local.status().get(), sockets.loop().ticker().nanoTime())) {
+        NodeStatus self = local.status().get();
+        Application call = AddressClaim.asCall(hello, self);
+        if (call != null) {
+            inbox.offer(new Input.ReceivedBootstrap(call));
+        } else if (claim.heard(hello, self, sockets.loop().ticker().nanoTime())) {
             dismiss(Objects.requireNonNull(claimed()), false);
         }
     }

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.ReferenceCountUtil;
+import io.raftd.node.NodeStatus;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -56,7 +57,11 @@ final class Relays {
     }
 
     private Member member(String address) throws FrameException {
-        Configuration members = listener.local.status().get().membership().configuration();
+        NodeStatus now = listener.local.status().get();
+        if (now.isAtUnrecordedAddress()) {
+            throw new FrameException(ErrorCode.REFUSED, "its cluster has it at another address");
+        }
+        Configuration members = now.membership().configuration();
         if (members != null) {
             for (Member member : members.members()) {
                 if (Endpoint.parse(member.address()).toString().equals(address)) {

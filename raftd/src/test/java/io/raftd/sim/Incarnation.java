@@ -175,6 +175,7 @@ final class Incarnation implements NodeHost {
     private NodeSetup setup() {
         NodeOptions options = new NodeOptions(
                 machine.commandLine().advertised(),
+                machine.commandLine().advertised(),
                 machine.commandLine().bootstrap(),
                 world.settings(),
                 world.plan().sizes().inbox(),
@@ -182,7 +183,9 @@ final class Incarnation implements NodeHost {
                 machine.capabilities(),
                 machine.budget(),
                 machine.commandLine().hasAutopilot(),
-                machine.commandLine().seeds());
+                machine.commandLine().seeds(),
+                // Only the autopilot's calls reach an empty node in the simulated network.
+                !machine.commandLine().hasAutopilot());
         return new NodeSetup(
                 options,
                 machine.priority(),

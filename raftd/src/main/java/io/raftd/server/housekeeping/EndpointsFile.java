@@ -21,16 +21,17 @@ import java.util.stream.Stream;
 public record EndpointsFile(Path path, String listen, List<String> seeds, Map<String, Path> tls) {
     /**
      * Returns the content of the file. The node's own address comes first, because {@code raftctl
-     * health --local} checks only the first address. A copy of a node lists only itself, because
-     * all other addresses are those of the original.
+     * health --local} checks only the first address. A node that is or may be a copy lists only
+     * itself, because all other addresses are those of the original.
      */
     String text(NodeStatus status, boolean isCopy) {
         Configuration members = status.membership().configuration();
         Stream<String> others =
                 members == null ? seeds.stream() : members.members().stream().map(Member::address);
         StringBuilder text = new StringBuilder("# raftd writes this file for raftctl.\n");
+        String only = isCopy ? listen : status.lifecycle().unrecordedAddress();
         Stream<String> all =
-                isCopy ? Stream.of(listen) : Stream.concat(Stream.of(status.address()), others);
+                only != null ? Stream.of(only) : Stream.concat(Stream.of(status.address()), others);
         text.append(all.distinct()
                 .map(EndpointsFile::quote)
                 .collect(Collectors.joining(", ", "endpoints = [", "]\n")));

@@ -1,0 +1,66 @@
+package io.raftd.node;
+
+import io.raftd.node.port.Refusal;
+import io.raftd.protocol.Endpoint;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Member;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows whether a member runs where its cluster expects it. If it does not, it may be a copy.
+ *
+ * <p>A leader sends only to an address that the cluster has recorded, or that an operator or the
+ * autopilot has confirmed. So one leader settles the question, also for a node that the cluster
+ * knows under another name or behind NAT.
+ */
+final class OwnAddress {
+    private final Raft raft;
+    private final NodeOptions options;
+    private boolean confirmed;
+
+    OwnAddress(Raft raft, NodeOptions options) {
+        this.raft = raft;
+        this.options = options;
+    }
+
+    void turn() {
+        confirmed |= raft.leader() != null;
+    }
+
+    /** See {@link NodeStatus.Lifecycle#unrecordedAddress}. */
+    @Nullable
+    String unrecorded() {
+        Member recorded = confirmed || raft.leader() != null ? null : recorded();
+        if (recorded == null) {
+            return null;
+        }
+        if (Endpoint.areApart(recorded.address(), options.ownAddress())) {
+            return options.ownAddress();
+        }
+        return recorded.address().equals(options.address()) ? null : options.address();
+    }
+
+    private @Nullable Member recorded() {
+        return raft.configuration().member(raft.self());
+    }
+
+    /** Returns the answer to a request that needs a leader, while the node knows none. */
+    Refusal noLeader() {
+        String address = unrecorded();
+        Member recorded = recorded();
+        if (address == null || recorded == null) {
+            return new Refusal(Refusal.Reason.NO_LEADER, "no leader");
+        }
+        String id = raft.self().node();
+        return new Refusal(
+                Refusal.Reason.NO_LEADER,
+                Advice.of(
+                        id + " has no leader: it runs at " + address
+                                + ", but its cluster has it at " + recorded.address(),
+                        Step.note("if it has moved, and is no copy:")
+                                .command("member", "update", id, address)));
+    }
+}
