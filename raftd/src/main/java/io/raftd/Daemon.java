@@ -18,6 +18,7 @@ import io.raftd.etcd.EtcdApi;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.server.LazyRpcServer;
 import io.raftd.host.OpenFiles;
+import io.raftd.host.TlsMarker;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
@@ -44,6 +45,7 @@ import io.raftd.server.RequestLimits;
 import io.raftd.server.access.PasswordLogins;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.CopyCheck;
@@ -83,6 +85,7 @@ final class Daemon {
     private final EventLoop loop;
     private final Consumer<Throwable> fatal;
     private final DataDirectory storage;
+    private final DataFiles files;
     private final DiskThread disk;
     private final DiskThread snapshots;
     private final AccessControl access;
@@ -122,6 +125,7 @@ final class Daemon {
         this.fatal = cause -> fail(cause, fatal);
         loop = sockets.loop();
         storage = stored.opened().storage();
+        files = stored.files();
         disk = new DiskThread("raftd-disk", this.fatal);
         snapshots = new DiskThread("raftd-snapshots", this.fatal);
         Host host = new Host();
@@ -310,6 +314,10 @@ final class Daemon {
     }
 
     private void afterTurn() {
+        if (repairing && !node.isRepairing() && !storage.isLost()) {
+            // The mark may have been lost with the files that the node has just rewritten.
+            disk.execute(() -> TlsMarker.update(config, files));
+        }
         repairing = node.isRepairing();
         lostFiles = node.lostFiles();
         assembly.afterTurn(clients::flush);

@@ -16,6 +16,7 @@ import io.raftd.host.NodeLookup;
 import io.raftd.host.OutputPaths;
 import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
+import io.raftd.host.TlsMarker;
 import io.raftd.logging.SystemdJournal;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
@@ -73,6 +74,7 @@ public final class Main {
             FormerOptions.require(options, invocation.verb() == Verb.CHECK ? "check" : "start");
             warnings = options.warnings();
             config = DaemonConfig.of(options);
+            TlsMarker.check(config, options);
             logFile = Diagnostics.logFile(config, invocation.detach());
             OutputPaths.check(options, invocation.config());
             if (invocation.verb() == Verb.CHECK) {
@@ -80,7 +82,7 @@ public final class Main {
                 return new StartupCheck(config, System.out, System.err).run().number();
             }
             if (Boolean.getBoolean("raftd.onlyLook")) {
-                return new StartCommand(config).isRunning() ? 0 : ExitCode.FAILED.number();
+                return new StartCommand(config, options).isRunning() ? 0 : ExitCode.FAILED.number();
             }
             if (invocation.detach() != Detachment.isAwaited()) {
                 throw ExitException.usage(

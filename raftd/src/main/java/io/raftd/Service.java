@@ -9,6 +9,7 @@ import io.raftd.config.DaemonConfig;
 import io.raftd.config.EffectiveSettings;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
+import io.raftd.config.Protection;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
 import io.raftd.disk.DiskThread;
@@ -21,6 +22,7 @@ import io.raftd.host.PortProbe;
 import io.raftd.host.RunState;
 import io.raftd.host.RunState.Phase;
 import io.raftd.host.StartCommand;
+import io.raftd.host.TlsMarker;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.logging.SystemdJournal;
 import io.raftd.metrics.DurationBuckets;
@@ -149,7 +151,7 @@ final class Service {
     ExitCode run(boolean unlessRunning) throws InterruptedException {
         Map<String, Runnable> ignored = handleSignals();
         DiskFiles disk = unlessRunning
-                ? new StartCommand(config).openUnlessRunning(this::openData)
+                ? new StartCommand(config, options).openUnlessRunning(this::openData)
                 : openData();
         if (disk == null) {
             return ExitCode.STOPPED;
@@ -157,6 +159,7 @@ final class Service {
         directory = disk;
         note(starting -> starting);
         diagnostics.openFile();
+        TlsMarker.update(config, disk);
         NativeLibraries.unpackInto(config.data());
         ignored.forEach((signal, action) -> IgnoredSignals.handle(signal, action, config.data()));
         DataFiles files =
@@ -199,7 +202,9 @@ final class Service {
             synchronized (noting) {
                 DiskFiles files = Objects.requireNonNull(directory);
                 state = change.apply(
-                        state == null ? RunState.starting(config, files.root()) : state);
+                        state == null
+                                ? RunState.starting(config, files.root(), Protection.of(options))
+                                : state);
                 files.note(state.note());
             }
         } catch (IOException e) {
@@ -496,8 +501,7 @@ final class Service {
             SettingValues current = reread.get();
             if (tls != null) {
                 tls.setPolicy(current.policy());
-            } else if (config.tls() == null && !current.policy().isEmpty()) {
-                log.warn("deny and [roles] have no effect without TLS");
+                note(old -> old.protectedBy(Protection.of(options.reloadedFrom(current))));
             }
             Level level = DaemonConfig.level(current);
             int priority = DaemonConfig.leaderPriority(current);
@@ -518,13 +522,22 @@ final class Service {
         }
     }
 
-    /** Reports the reload, and the changed settings that take effect only after a restart. */
+    /**
+     * Reports the reload, and the changed settings that take effect only after a restart. If one of
+     * those would protect the node, the reload has failed.
+     */
     private void checkChanges(SettingValues current, String tlsProblem) {
         List<String> changed = current.needRestart(options);
         try {
             String rest = "";
-            if (!changed.isEmpty()) {
-                DaemonConfig.of(current);
+            if (!changed.isEmpty() || config.tls() == null && !current.policy().isEmpty()) {
+                TlsMarker.check(DaemonConfig.of(current), current);
+                List<String> missing = Protection.of(current)
+                        .missingIn(Protection.of(options.reloadedFrom(current)));
+                if (!missing.isEmpty()) {
+                    reloadFailed(Protection.notInEffect(config.id(), missing, config.data()));
+                    return;
+                }
                 log.warn(Advice.join(
                         Phrases.and(changed) + " changed", "restart raftd to apply the change"));
                 rest = ", but needs a restart for " + Phrases.and(changed);

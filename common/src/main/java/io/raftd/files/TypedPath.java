@@ -2,6 +2,7 @@ package io.raftd.files;
 
 import io.raftd.text.InvalidInputException;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -35,5 +36,20 @@ public final class TypedPath {
             }
         }
         return path;
+    }
+
+    /**
+     * Returns the absolute directory to which the paths in a configuration file are relative. That
+     * is the one in which the file was named, even if it is a link. A descriptor such as
+     * {@code /dev/stdin} is in no directory, so its paths are relative to the working directory.
+     */
+    public static Path baseOf(Path file) throws IOException {
+        FileKind kind = FileKind.of(file);
+        Path named = kind == FileKind.STREAM || kind == FileKind.CLOSED
+                ? Path.of("").toAbsolutePath()
+                : file.toAbsolutePath().resolveSibling(".");
+        return Files.isDirectory(named.normalize()) && Files.isSameFile(named, named.normalize())
+                ? named.normalize()
+                : named.toRealPath();
     }
 }

@@ -91,7 +91,12 @@ final class TypedLine {
             return options.get(name);
         }
         OptionSpec first = options.get(name.substring(0, 2));
-        return first == null || first.arity().max() > 0 ? first : find("-" + word.substring(2));
+        if (first == null || first.arity().max() > 0) {
+            return first;
+        }
+        // Only -h by itself asks for help. Otherwise -host=x would, as -h -o st=x.
+        OptionSpec last = first.usageHelp() ? null : find("-" + word.substring(2));
+        return last == null || last.usageHelp() ? null : last;
     }
 
     /** Returns {@code --limit} for {@code --limit=3}. */

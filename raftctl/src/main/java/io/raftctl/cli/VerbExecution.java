@@ -130,8 +130,8 @@ final class VerbExecution {
         // Look for unknown words here, because picocli ignores them once it has seen "-h". Picocli
         // even reads an unknown option such as "-http-addr" as "-h" followed by more letters.
         TypedLine line = new TypedLine(parser.getCommandSpec(), args);
-        boolean asked = args.contains("--help") || args.contains("-h");
-        if (line.unknownVerb() != null || !asked && line.unknownOption() != null) {
+        boolean asked = args.isEmpty() || args.contains("--help") || args.contains("-h");
+        if (line.unknownVerb() != null || !asked) {
             throw new ParameterException(parser, "a word is unknown");
         }
         // The help must work even if RAFTCTL_OUTPUT is invalid.

@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.cluster.TestHost;
+import io.raftd.testing.Ended;
 import io.raftd.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,7 @@ class RunningNodeIT extends ScriptedNode {
                 "echo 'leader-priorty = 10' >>a.toml",
                 "echo 'keep-log = 2d' >>a.toml",
                 "sed -i /^data/d a.toml",
+                "sed -i '/^data/s,n1,~/n1,' a.toml",
                 "rm a.toml"
             })
     void nodeIsFoundInSpiteOfAnUnusableFile(String accident) {
@@ -66,7 +68,64 @@ class RunningNodeIT extends ScriptedNode {
         assertThat(succeed(STOP).out()).startsWith("stopped process");
 
         assertThat(nodes()).isEmpty();
-        assertFails(STOP, 2, "--data DIR");
+        assertThat(run(STOP).exit()).isEqualTo(2);
+    }
+
+    @Test
+    void valueThatCannotBeUsedCountsAsAbsent() {
+        succeed(start + " --config a.toml; sed -i '/^id/s/n1/n1 (rack 4)/' a.toml");
+        succeed("echo 'pid-file = \"\"' >>a.toml; " + STATUS);
+        assertFails(STOP + " --id 'n 2'", 2, "--id");
+        assertThat(succeed(STOP).out()).startsWith("stopped process");
+        assertThat(run(STATUS).exit()).isEqualTo(3);
+    }
+
+    @Test
+    void stopFailsIfItsWordsLeadNowhereButHaveStartedANode() {
+        // Other tests run at the same time, so the name is this test's own.
+        String data = " --data " + dir.getFileName();
+        succeed("raftd stop" + data + "; " + start + " --config a.toml" + data);
+
+        assertOnlyMentioned("cd tmp; raftd stop" + data + "/");
+        assertThat(run("cd tmp; raftd status" + data).exit()).isEqualTo(3);
+        succeed("cd tmp; raftd stop --id n2" + data);
+    }
+
+    @Test
+    void pathsAreRelativeToTheFile() {
+        succeed("echo 'log-file = \"messages\"' >>a.toml; cd tmp; " + start
+                + " --config ../a.toml");
+        assertThat(dir.resolve("messages")).isNotEmptyFile();
+        succeed("raftd stop --data n1; mkdir etc; cp a.toml etc; ln -s ../a.toml etc/link");
+
+        for (String command : List.of(start, "raftd check")) {
+            assertFails(command + " --config etc/a.toml", 2, "write data = \"" + dir + "/n1\"");
+        }
+        assertFails("cd tmp; " + start + " --config ../etc/link", 2, dir + "/n1 has");
+    }
+
+    @Test
+    void protectionIsNeitherPretendedNorDropped() {
+        String plain = start + " --config a.toml";
+        String tls = plain + " --tls pki/n1";
+        succeed("raftctl tls init pki n1=" + address + "; " + plain);
+        assertFails(tls, 64, "without the new setting of tls");
+        assertFails(RELOAD + " --tls pki/n1", 6, "without the new setting of tls");
+
+        succeed(STOP + "; " + tls + " --accept-plain && " + tls + " --accept-plain");
+        assertFails(tls, 64, "setting of accept-plain");
+        assertFails(RELOAD + " --tls pki/n1", 6, "setting of accept-plain");
+        succeed(STOP + "; raftd check --config a.toml && " + tls);
+
+        succeed("cp a.toml saved; echo 'deny = [\"web\"]' >>a.toml");
+        assertFails(tls, 64, "setting of deny");
+        succeed(RELOAD + " && " + tls + " && echo 'tls-min-version = \"1.3\"' >>a.toml");
+        assertFails(RELOAD, 6, "setting of tls-min-version");
+
+        succeed(STOP + "; cp saved a.toml");
+        assertFails(plain, 2, "has run with TLS");
+        assertFails("raftd check --config a.toml", 2, "has run with TLS");
+        succeed(plain + " --insecure");
     }
 
     @Test
@@ -108,11 +167,10 @@ class RunningNodeIT extends ScriptedNode {
         assertFails(STOP, 64, "is for n1, but n2 runs on");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--data ../n2", ""})
-    void otherNodeWithTheSameFileIsLeftAlone(String data) {
+    @Test
+    void otherNodeWithTheSameFileIsLeftAlone() {
         succeed(start + " --config a.toml");
-        long other = startAnother("--config ../a.toml " + data);
+        long other = startAnother("--config ../a.toml --data ../n2");
 
         assertThat(succeed(STOP + " && " + STOP).out()).contains("stopped", "no node runs");
         assertFails("echo bogus >>a.toml; " + STOP, 2, "--data ");
@@ -122,7 +180,7 @@ class RunningNodeIT extends ScriptedNode {
 
     @Test
     void twoNodesOfOneFileAreToldApartByTheirDirectories() {
-        succeed(start + " --config a.toml; sed -i '/^data/s,n1,../n2,' a.toml");
+        succeed(start + " --config a.toml; sed -i '/^data/s,n1,n2,' a.toml");
         startAnother("--config ../a.toml");
 
         assertFails("echo bogus >>a.toml; " + STOP, 2, "2 nodes were started with");
@@ -130,18 +188,6 @@ class RunningNodeIT extends ScriptedNode {
         assertThat(succeed(STOP + " --data n2").out()).endsWith(" on " + dir + "/n2\n");
 
         assertThat(succeed(STATUS).out()).startsWith("n1 at");
-    }
-
-    @Test
-    void nodeOfASharedFileIsLeftAloneFromAnotherWorkingDirectory() {
-        succeed("echo 'data = \"data\"' >both.toml; mkdir other disk; ln -s ../disk other/data");
-        long other = startAnother("--config ../both.toml");
-
-        for (String options : List.of("", " --id n2", " --id n2 --listen " + address)) {
-            assertThat(succeed("raftd stop --config both.toml" + options).out())
-                    .startsWith("no node runs");
-        }
-        assertThat(nodes()).containsExactly(other);
     }
 
     @Test
@@ -183,9 +229,7 @@ class RunningNodeIT extends ScriptedNode {
         assertOnlyMentioned(STOP);
         assertThat(run(STATUS).out()).containsPattern(mention());
         assertThat(run(RELOAD).err()).containsPattern(mention());
-        assertThat(succeed(STOP + " --data n2").out()).doesNotContain("if you mean");
-        assertThat(succeed("cp a.toml c.toml; raftd stop --config c.toml").out())
-                .doesNotContain("if you mean");
+        succeed("cp a.toml c.toml; raftd stop --config c.toml");
     }
 
     @Test
@@ -202,15 +246,17 @@ class RunningNodeIT extends ScriptedNode {
         assertOnlyMentioned(AS_READER + STOP);
     }
 
-    /** Asserts that the command leaves the one node running, and tells the user about it. */
+    /** Asserts that the command fails, leaves the one node running, and names it. */
     private void assertOnlyMentioned(String stop) {
-        assertThat(succeed(stop).out()).startsWith("no node runs").containsPattern(mention());
+        Ended ended = run(stop);
+        assertThat(ended.exit()).isEqualTo(2);
+        assertThat(ended.err()).contains("no node runs").containsPattern(mention());
     }
 
     /** Returns a pattern, because the nodes of other tests may be named beside this one. */
     private String mention() {
         assertThat(nodes()).hasSize(1);
-        return "if you mean .*process " + nodes().get(0) + "\\b.* a file named a.toml";
+        return "if you mean process " + nodes().get(0) + ": --data ";
     }
 
     @Test

@@ -38,7 +38,7 @@ class StartStopIT extends ScriptedNode {
     @Test
     @Tag("smoke")
     void bothCanBeRepeated() {
-        assertThat(succeed(STOP).out()).contains("no node runs", "does not exist");
+        assertThat(succeed(node + " stop").out()).contains("no node runs", "does not exist");
         String both = succeed(start + " & " + start + " && wait $!").out();
         List<Long> pids = nodes();
         assertThat(pids).hasSize(1);
@@ -55,7 +55,7 @@ class StartStopIT extends ScriptedNode {
 
     @Test
     void statusAndReloadHaveTheExitCodesOfInitScripts() {
-        String status = "raftd status --data n1 --pid-file pid";
+        String status = "raftd status --data $PWD/n1 --pid-file pid";
         String reload = "raftd reload --data n1";
         assertThat(succeed(status + " || echo $?").out()).endsWith("exist\n3\n");
         assertFails(reload, 7, "no node runs");

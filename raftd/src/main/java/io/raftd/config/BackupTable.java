@@ -33,10 +33,11 @@ record BackupTable(Map<String, Object> values, Duration interval) {
         String problem = "[backup] " + key + " is '" + value + "', but must be ";
         switch (key) {
             case "dir" -> {
-                if (!(value instanceof String path && path.startsWith("/"))) {
+                if (!(value instanceof String path && !path.isEmpty())) {
                     throw new InvalidInputException(
-                            problem + "a full path", "dir = \"/var/backups/raftd\"");
+                            problem + "a path", "dir = \"/var/backups/raftd\"");
                 }
+                FileNames.parse(path);
             }
             case "keep" -> {
                 if (!(value instanceof Long count && count >= 1)) {

@@ -5,6 +5,7 @@ import io.raftd.config.SettingValues.Source;
 import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
+import io.raftd.files.TypedPath;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.CertificateRule;
 import io.raftd.text.InvalidInputException;
@@ -46,12 +47,14 @@ public final class ConfigFile {
     private static final String CURLY_QUOTES = "[\u2018-\u201f]";
 
     private final String name;
+    private final Path base;
     private final TomlText source;
     private final TomlParseResult toml;
 
     record Content(Map<Setting, Given> settings, AccessPolicy policy, BackupTable backup) {}
 
-    private ConfigFile(String name, String text) {
+    private ConfigFile(String name, String text, Path base) {
+        this.base = base;
         this.name = name;
         this.source = new TomlText(name, text);
         this.toml = source.parse();
@@ -72,8 +75,13 @@ public final class ConfigFile {
     static Content read(Path file) {
         try {
             return file.equals(STDIN)
-                    ? new ConfigFile("stdin", new TextFile(System.in, "stdin").readAll()).content()
-                    : new ConfigFile(file.toString(), TextFile.read(file)).content();
+                    ? new ConfigFile(
+                                    "stdin",
+                                    new TextFile(System.in, "stdin").readAll(),
+                                    SettingValues.HERE)
+                            .content()
+                    : new ConfigFile(file.toString(), TextFile.read(file), TypedPath.baseOf(file))
+                            .content();
         } catch (InvalidInputException e) {
             throw ExitException.usage(e);
         } catch (IOException e) {
@@ -115,7 +123,8 @@ public final class ConfigFile {
                     default -> {
                         Setting setting = setting(key, value, line);
                         settings.put(
-                                setting, new Given(text(setting, value, line), Source.FILE, where));
+                                setting,
+                                new Given(text(setting, value, line), Source.FILE, where, base));
                     }
                 }
             } catch (InvalidInputException e) {
@@ -213,7 +222,7 @@ public final class ConfigFile {
     private static boolean takesNumber(Setting setting, long number, String line) {
         return setting == Setting.ID
                 ? line.matches("[^=]*=\\s*" + number + "\\s*(#.*)?")
-                : !"DIR".equals(setting.parameter()) && !"FILE".equals(setting.parameter());
+                : !setting.isPath();
     }
 
     private static String example(Setting setting) {

@@ -149,6 +149,7 @@ public record DaemonConfig(
                 bootstrap,
                 join,
                 options.isOn(Setting.AUTOPILOT));
+        requireDataInPlace(options);
         Duration electionTimeout = options.get(
                 Setting.ELECTION_TIMEOUT,
                 text -> Setting.ELECTION_TIMEOUT.within(text, Quantities::duration));
@@ -276,12 +277,19 @@ public record DaemonConfig(
 
     /** Parses the value of {@code --data}. */
     public static Path data(SettingValues options) {
-        return options.get(Setting.DATA, FileNames::data);
+        Path data = options.path(Setting.DATA);
+        return options.get(Setting.DATA, text -> FileNames.data(data));
     }
 
-    /** Returns the value of {@code --data} without resolving it against the working directory. */
-    public static Path dataAsTyped(SettingValues options) {
-        return options.get(Setting.DATA, FileNames::parse);
+    /** Throws ExitException if the start would miss the node's data. */
+    private static void requireDataInPlace(SettingValues options) {
+        Path file = options.file();
+        SettingValues.Given given = options.given(Setting.DATA);
+        if (file != null && given != null && given.source() == SettingValues.Source.FILE) {
+            Path data = data(options);
+            options.get(
+                    Setting.DATA, text -> FileNames.requireNotElsewhere(data, Path.of(text), file));
+        }
     }
 
     public static @Nullable Path pidFile(SettingValues options) {
@@ -497,7 +505,7 @@ public record DaemonConfig(
 
     /** Parses an optional setting that names a file. */
     public static @Nullable Path path(SettingValues options, Setting setting) {
-        return options.find(setting, text -> FileNames.parse(text).toAbsolutePath());
+        return options.has(setting) ? options.path(setting) : null;
     }
 
     private static <T> List<T> orEmpty(@Nullable List<T> list) {

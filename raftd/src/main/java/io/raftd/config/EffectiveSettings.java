@@ -71,11 +71,13 @@ public record EffectiveSettings(
     /** Returns a setting's value, or null. Some values depend on more than what was typed. */
     private @Nullable String text(Setting setting) {
         return switch (setting) {
-            case DATA -> config.data().toAbsolutePath().toString();
             case HEARTBEAT -> config.timing().heartbeat().toMillis() + "ms";
             case MAX_STATE -> config.limits().state().maxBytes() + "B";
             case LOG_FILE -> Objects.toString(logFile, null);
-            default -> values.text(setting);
+            default ->
+                setting.isPath() && values.has(setting)
+                        ? values.path(setting).toString()
+                        : values.text(setting);
         };
     }
 

@@ -3,14 +3,18 @@ package io.raftd.config;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftd.files.FileProblem;
 import io.raftd.files.TypedPath;
 import io.raftd.storage.Identity;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
 import io.raftd.text.TypedText;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Parses the file paths in the configuration. Non-ASCII paths must be UTF-8. A path that the JVM
@@ -74,13 +78,12 @@ final class FileNames {
     }
 
     /**
-     * Parses the path of the data directory. When run without a UTF-8 locale, an older raftd
+     * Checks the path of the data directory. When run without a UTF-8 locale, an older raftd
      * garbles non-ASCII paths: given {@code /größe/d}, it stores the data in {@code /gr????e/d}.
      * This method throws an exception if the node's data is at the garbled path instead of the
      * correct path. Without this check, the node would start without its data.
      */
-    static Path data(String text) {
-        Path data = parse(text).toAbsolutePath();
+    static Path data(Path data) {
         Path mistaken = Path.of(ascii(data.toString()));
         if (!holdsData(data) && holdsData(mistaken)) {
             throw new InvalidInputException(
@@ -91,7 +94,33 @@ final class FileNames {
         return data;
     }
 
-    private static boolean holdsData(Path directory) {
+    /**
+     * Throws InvalidInputException if a file's relative {@code data} leads to no node, but would if
+     * it were relative to the working directory, as it was up to release 1.4.0, or to the file that
+     * a link leads to. The node would otherwise start without its data.
+     */
+    static Path requireNotElsewhere(Path data, Path typed, Path file) {
+        List<Path> others = new ArrayList<>(List.of(typed.toAbsolutePath()));
+        try {
+            if (Files.isSymbolicLink(file) && Files.isRegularFile(file)) {
+                others.add(file.toRealPath().resolveSibling(typed));
+            }
+        } catch (IOException e) {
+            throw new InvalidInputException(
+                    "cannot follow " + file + ": " + FileProblem.reason(e), TypedPath.FULL_PATH);
+        }
+        for (Path other : others) {
+            if (holdsData(other) && !holdsData(data)) {
+                throw new InvalidInputException(
+                        "'" + typed + "' is relative to this file, and " + data
+                                + " has no data, but " + other + " has",
+                        "write data = \"" + other + "\", or for a new node \"" + data + "\"");
+            }
+        }
+        return data;
+    }
+
+    static boolean holdsData(Path directory) {
         return Files.exists(directory.resolve(Identity.FILE));
     }
 

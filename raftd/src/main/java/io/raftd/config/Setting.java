@@ -113,8 +113,8 @@ public enum Setting {
     INSECURE(
             null,
             null,
-            "Allow the node to listen on a non-loopback address without TLS. Its"
-                    + " connections are then not encrypted."),
+            "Allow the node to run without TLS on a non-loopback address, or on a data directory"
+                    + " that has had TLS. Its connections are then not encrypted."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
@@ -323,6 +323,10 @@ public enum Setting {
         }
         String closest = Spelling.closest(word, known.keySet());
         return closest == null ? null : known.get(closest);
+    }
+
+    public boolean isPath() {
+        return "DIR".equals(parameter) || "FILE".equals(parameter);
     }
 
     boolean isList() {

@@ -27,11 +27,15 @@ import org.jspecify.annotations.Nullable;
 public final class SettingValues {
     static final String LOG_LEVEL_VARIABLE = "RAFTD_LOG_LEVEL";
 
+    /** The working directory, against which the paths outside of a file are resolved. */
+    static final Path HERE = Path.of("");
+
     private final Map<Setting, Given> given = new EnumMap<>(Setting.class);
 
     private final List<Advice> warnings = new ArrayList<>();
     private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
     private BackupTable backup = BackupTable.NONE;
+    private @Nullable Path file;
 
     /**
      * Where a value can be given. The protocol has such a type too, but loading protobuf this early
@@ -47,8 +51,9 @@ public final class SettingValues {
      * A value, and where it came from.
      *
      * @param place the flag, the variable, or the file and line
+     * @param base the directory to which a path is relative
      */
-    record Given(String value, Source source, String place) {}
+    record Given(String value, Source source, String place, Path base) {}
 
     /** Merges the sources. Throws ExitException if the file is unreadable or invalid. */
     public static SettingValues of(
@@ -56,6 +61,7 @@ public final class SettingValues {
         SettingValues options = new SettingValues();
         if (file != null) {
             ConfigFile.Content content = ConfigFile.read(file);
+            options.file = file;
             options.given.putAll(content.settings());
             options.policy = content.policy();
             options.backup = content.backup();
@@ -63,10 +69,11 @@ public final class SettingValues {
         String level = environment.get(LOG_LEVEL_VARIABLE);
         if (level != null && !level.isEmpty()) {
             options.given.put(
-                    Setting.LOG_LEVEL, new Given(level, Source.ENVIRONMENT, LOG_LEVEL_VARIABLE));
+                    Setting.LOG_LEVEL,
+                    new Given(level, Source.ENVIRONMENT, LOG_LEVEL_VARIABLE, HERE));
         }
         flags.forEach((setting, value) ->
-                options.given.put(setting, new Given(value, Source.FLAG, setting.flag())));
+                options.given.put(setting, new Given(value, Source.FLAG, setting.flag(), HERE)));
         for (Setting setting : Setting.values()) {
             if (setting != Setting.LOG_LEVEL && !flags.containsKey(setting)) {
                 options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
@@ -136,6 +143,12 @@ public final class SettingValues {
         return value == null ? setting.fallback() : value.value;
     }
 
+    /** Returns the configuration file, or null. */
+    @Nullable
+    Path file() {
+        return file;
+    }
+
     /** Returns the access rules, which only the configuration file can set. */
     public AccessPolicy policy() {
         return policy;
@@ -163,7 +176,14 @@ public final class SettingValues {
         return given.containsKey(setting);
     }
 
-    boolean isOn(Setting setting) {
+    /** Returns the absolute path that a setting names. Throws ExitException like {@link #get}. */
+    Path path(Setting setting) {
+        Given value = given.get(setting);
+        Path base = value == null ? HERE : value.base;
+        return get(setting, text -> base.resolve(FileNames.parse(text)).toAbsolutePath());
+    }
+
+    public boolean isOn(Setting setting) {
         return text(setting) != null && choice(setting, List.of(true, false));
     }
 

@@ -61,8 +61,7 @@ public record TlsConfig(
             }
             NodeTls.Accepted accepted = new NodeTls.Accepted(
                     options.isOn(Setting.ACCEPT_PLAIN),
-                    options.choice(Setting.CLIENT_CERTS, List.of("required", "optional"))
-                            .equals("optional"),
+                    acceptsAnonymous(options),
                     options.get(Setting.TLS_MIN_VERSION, TlsConfig::versionsFrom));
             NodeCertificate certificate = new NodeCertificate(
                     files,
@@ -78,6 +77,11 @@ public record TlsConfig(
         } catch (TlsException e) {
             throw ExitException.usage(e.advice());
         }
+    }
+
+    static boolean acceptsAnonymous(SettingValues options) {
+        return options.choice(Setting.CLIENT_CERTS, List.of("required", "optional"))
+                .equals("optional");
     }
 
     private static void checkNothingNeedsTls(SettingValues options) {
@@ -109,7 +113,7 @@ public record TlsConfig(
     }
 
     /** Parses the oldest version, also in the spellings of etcd and Java. */
-    private static List<String> versionsFrom(String oldest) {
+    static List<String> versionsFrom(String oldest) {
         return switch (oldest.strip().replaceFirst("(?i)^TLS ?v?", "")) {
             case "1.2" -> List.of("TLSv1.3", "TLSv1.2");
             case "1.3" -> List.of("TLSv1.3");
@@ -148,13 +152,13 @@ public record TlsConfig(
         return paths;
     }
 
-    private static @Nullable Path path(SettingValues options, Setting setting) {
+    static @Nullable Path path(SettingValues options, Setting setting) {
         return options.find(setting, text -> {
             if (text.contains("-----")) {
                 throw new InvalidInputException(
                         "the value is the content of a PEM file", "give the path of the file");
             }
-            return FileNames.parse(text).toAbsolutePath();
+            return options.path(setting);
         });
     }
 }

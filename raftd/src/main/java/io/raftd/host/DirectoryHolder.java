@@ -2,11 +2,15 @@ package io.raftd.host;
 
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
+import io.raftd.config.Protection;
 import io.raftd.storage.file.DirectoryLock;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +123,32 @@ record DirectoryHolder(
     @Nullable
     NodeCommandLine commandLine() {
         return process == null ? null : NodeCommandLine.of(process);
+    }
+
+    /** Returns what to tell the operator if the node is less protected than wanted, or null. */
+    @Nullable
+    Advice lacking(Protection wanted) {
+        if (state == null) {
+            return null;
+        }
+        List<String> missing = state.protection() == null
+                ? lackedByOlderRelease(wanted, state)
+                : wanted.missingIn(state.protection());
+        return missing.isEmpty() ? null : Protection.notInEffect(state.id(), missing, data);
+    }
+
+    /**
+     * Release 1.4.0 notes no settings, so they are taken from its command line. Its file may have
+     * been edited since the start, which shows at least if the port should refuse plain text.
+     */
+    private List<String> lackedByOlderRelease(Protection wanted, RunState noted) {
+        if (wanted.refusesPlain() && PortProbe.acceptsPlain(noted.listen())) {
+            return List.of("tls");
+        }
+        NodeCommandLine node = commandLine();
+        return node == null || node.config() != null && node.file() == null
+                ? List.of()
+                : wanted.missingIn(Protection.of(node.settingsWith(Map.of())));
     }
 
     boolean is(RunState.Phase phase) {

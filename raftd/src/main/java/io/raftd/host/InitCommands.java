@@ -2,6 +2,7 @@ package io.raftd.host;
 
 import io.raftd.config.ExitException;
 import io.raftd.config.Flags;
+import io.raftd.config.Protection;
 import io.raftd.storage.file.DirectoryLock;
 import io.raftd.text.Advice;
 import java.io.IOException;
@@ -45,9 +46,8 @@ public final class InitCommands {
                 return pidFile != null && Files.exists(pidFile)
                         ? new Outcome(
                                 DEAD_WITH_PID_FILE,
-                                lookup.nobody() + ", but " + pidFile + " exists"
-                                        + lookup.namesakes())
-                        : new Outcome(NOT_RUNNING, lookup.nobody() + lookup.namesakes());
+                                lookup.nobody() + ", but " + pidFile + " exists")
+                        : new Outcome(NOT_RUNNING, lookup.absence().text());
             }
             String doubt = doubt(holder);
             RunState state = holder.state();
@@ -75,7 +75,7 @@ public final class InitCommands {
         try {
             DirectoryHolder holder = lookup.find();
             if (holder == null) {
-                return new Outcome(NOTHING_TO_RELOAD, lookup.nobody() + lookup.namesakes());
+                return new Outcome(NOTHING_TO_RELOAD, lookup.absence().text());
             }
             String doubt = doubt(holder);
             LocalProcess process = holder.process();
@@ -88,7 +88,11 @@ public final class InitCommands {
             if (refusal != null) {
                 return new Outcome(INVALID_ARGUMENT, refusal.text());
             }
-            return hangUp(holder, process, options == null ? "" : options.remark());
+            Outcome outcome = hangUp(holder, process, options == null ? "" : options.remark());
+            Protection wanted = options == null || outcome.exit != 0 ? null : options.wanted();
+            DirectoryHolder reloaded = wanted == null ? null : lookup.find();
+            Advice lacking = wanted == null || reloaded == null ? null : reloaded.lacking(wanted);
+            return lacking == null ? outcome : new Outcome(NOT_CONFIGURED, lacking.text());
         } catch (IOException e) {
             return new Outcome(NO_PERMISSION, lookup.unreadable(e).text());
         } catch (ExitException e) {

@@ -65,12 +65,29 @@ record NodeCommandLine(
         return cwd == null ? null : realFile(cwd.resolve(config));
     }
 
+    /** Returns the flags, with each path as the node's working directory makes it. */
+    Map<Setting, String> resolvedFlags() {
+        Map<Setting, String> resolved = new HashMap<>(flags);
+        process.workingDirectory()
+                .ifPresent(cwd -> resolved.replaceAll((setting, value) ->
+                        setting.isPath() ? cwd.resolve(value).toString() : value));
+        return resolved;
+    }
+
+    /** Returns the configuration file as the node names it, or null like {@link #file}. */
+    @Nullable
+    Path namedFile() {
+        return config == null || file() == null
+                ? null
+                : process.workingDirectory().orElse(config).resolve(config);
+    }
+
     /** Returns the settings that a reload would give the node if it also had these flags. */
     SettingValues settingsWith(Map<Setting, String> more) {
-        Map<Setting, String> all = new HashMap<>(flags);
+        Map<Setting, String> all = resolvedFlags();
         all.putAll(more);
         try {
-            return SettingValues.of(all, process.environment(), file());
+            return SettingValues.of(all, process.environment(), namedFile());
         } catch (ExitException reportedByTheReload) {
             return SettingValues.of(all, process.environment(), null);
         }

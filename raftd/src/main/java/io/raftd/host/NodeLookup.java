@@ -7,6 +7,7 @@ import io.raftd.config.Flags;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
 import io.raftd.files.FileProblem;
+import io.raftd.storage.Identity;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code --pid} and {@code --data} name it directly. Otherwise it is the node that runs on the
  * directory in the configuration file. But that file may have been edited or deleted since the
- * start, so if there is no such node, it is the one that was started with the file. Several nodes
- * can share a file. If it is unclear which is meant, the command fails and touches none.
+ * start, so a value that cannot be used counts as absent, and if there is no such node, it is the
+ * one that was started with the file. If it is unclear which is meant, the command touches none.
  */
 public final class NodeLookup {
     static final String AS_OWNER = "run this command as the node's user, or as root";
@@ -37,24 +39,22 @@ public final class NodeLookup {
     private static final List<Setting> IDENTIFYING = List.of(Setting.ID, Setting.LISTEN);
 
     private final Flags.Invocation invocation;
+    private final Map<Setting, String> flags;
 
-    /** The command's settings, without those of its file if that has a problem. */
-    private final SettingValues options;
+    /** The command's settings, without those of its file if that cannot be read. */
+    private SettingValues options;
 
-    private final @Nullable ExitException fileProblem;
+    private @Nullable ExitException fileProblem;
 
     public NodeLookup(Flags.Invocation invocation) {
         this.invocation = invocation;
-        SettingValues read;
-        ExitException problem = null;
+        flags = invocation.flags();
         try {
-            read = SettingValues.of(invocation.flags(), Map.of(), invocation.config());
+            options = SettingValues.of(flags, Map.of(), invocation.config());
         } catch (ExitException e) {
-            read = SettingValues.of(invocation.flags(), Map.of(), null);
-            problem = e;
+            options = SettingValues.of(flags, Map.of(), null);
+            fileProblem = e;
         }
-        options = read;
-        fileProblem = problem;
     }
 
     /** Returns the node, or null if none runs. Throws ExitException if it is unclear which. */
@@ -67,20 +67,24 @@ public final class NodeLookup {
             return node.isEmpty() ? null : DirectoryHolder.of(node.get());
         }
         Path file = NodeCommandLine.realFile(invocation.config());
-        return file == null || invocation.flags().containsKey(Setting.DATA)
-                ? onDirectory()
-                : withFile(file);
+        return file == null || flags.containsKey(Setting.DATA) ? on(data()) : withFile(file);
+    }
+
+    /** A node goes on after its directory was deleted or moved. */
+    private static @Nullable DirectoryHolder on(Path data) throws IOException {
+        DirectoryHolder holder = DirectoryHolder.of(data);
+        return holder == null ? DirectoryHolder.formerOf(data) : holder;
     }
 
     private @Nullable DirectoryHolder withFile(Path file) throws IOException {
-        DirectoryHolder named = options.has(Setting.DATA) ? onDirectory() : null;
-        if (named != null
-                && !hasOtherId(named.state() == null ? null : named.state().id())) {
+        Path data = usable(Setting.DATA, DaemonConfig::data);
+        DirectoryHolder named = data == null ? null : on(data);
+        if (named != null && !hasOtherId(named)) {
             return named;
         }
-        List<Candidate> candidates = startedWith(file);
-        if (candidates.size() == 1 && candidates.get(0).certain) {
-            return candidates.get(0).holder;
+        List<DirectoryHolder> candidates = startedWith(file);
+        if (candidates.size() == 1 && repeatsIdentity(candidates.get(0).commandLine())) {
+            return candidates.get(0);
         }
         if (!candidates.isEmpty()) {
             throw ExitException.usage(
@@ -88,122 +92,114 @@ public final class NodeLookup {
                             + file + ", which no longer says where the data is",
                     "name the one that you mean: "
                             + Phrases.or(candidates.stream()
-                                    .map(node -> "--data " + ShellWord.of(node.holder.data()))
+                                    .map(node -> "--data " + ShellWord.of(node.data()))
                                     .toList()));
         }
-        DirectoryHolder holder = named != null ? named : onDirectory();
-        if (holder != null) {
-            requireSameId(holder, file);
+        if (named == null) {
+            return on(data());
         }
-        return holder;
+        // The file's id has been edited, or a flag of the node overrides it.
+        NodeCommandLine node = named.commandLine();
+        if (node != null && file.equals(node.file()) && !flags.containsKey(Setting.ID)) {
+            return named;
+        }
+        String running = Objects.requireNonNull(named.state()).id();
+        throw new ExitException(
+                ExitCode.IN_USE,
+                "this command is for " + id() + ", but " + running + " runs on " + named.data(),
+                "correct " + file + ", or for " + running + ": --data "
+                        + ShellWord.of(named.data()));
     }
 
-    /**
-     * A running node that the command may be meant for.
-     *
-     * @param certain whether the command repeats the node's {@link #IDENTIFYING} flags, if any
-     */
-    private record Candidate(DirectoryHolder holder, boolean certain) {}
-
     /** Returns the nodes that were started with the file, without those that are clearly others. */
-    private List<Candidate> startedWith(Path file) throws IOException {
-        List<Candidate> found = new ArrayList<>();
-        for (LocalProcess process : FileLocks.owners()) {
-            NodeCommandLine node = NodeCommandLine.of(process);
-            DirectoryHolder holder =
-                    node != null && file.equals(node.file()) && !hasOtherFlags(node)
-                            ? holderOf(process, file)
-                            : null;
-            if (node == null
-                    || holder == null
-                    || holder.state() != null && hasOtherId(holder.state().id())) {
-                continue;
-            }
-            boolean certain = IDENTIFYING.stream()
-                    .filter(node.flags()::containsKey)
-                    .allMatch(invocation.flags()::containsKey);
-            if (certain || !isStillDescribed(node, holder)) {
-                found.add(new Candidate(holder, certain));
+    private List<DirectoryHolder> startedWith(Path file) throws IOException {
+        List<DirectoryHolder> found = new ArrayList<>();
+        for (NodeCommandLine node : mayBeMeant()) {
+            DirectoryHolder holder = file.equals(node.file()) && node.process().sees(file)
+                    ? DirectoryHolder.of(node.process())
+                    : null;
+            if (holder != null && !hasOtherId(holder)) {
+                found.add(holder);
             }
         }
         return found;
     }
 
-    /** Returns null for a node in a container, where the same path usually means another file. */
-    private static @Nullable DirectoryHolder holderOf(LocalProcess process, Path file)
-            throws IOException {
+    /**
+     * Returns the running nodes whose flags do not contradict those of the command. A node in a
+     * container is left out, because the same path usually means another file there.
+     */
+    private List<NodeCommandLine> mayBeMeant() throws IOException {
+        List<NodeCommandLine> nodes = new ArrayList<>();
+        for (LocalProcess process : FileLocks.owners()) {
+            NodeCommandLine node = NodeCommandLine.of(process);
+            if (node != null
+                    && isSamePath(flags.get(Setting.DATA), node.flags().get(Setting.DATA))
+                    && IDENTIFYING.stream().noneMatch(setting -> differ(setting, node))
+                    && (process.isInspectable()
+                            ? process.sees(Path.of("/"))
+                            : process.ownPid() == process.pid())) {
+                nodes.add(node);
+            }
+        }
+        return nodes;
+    }
+
+    private boolean differ(Setting setting, NodeCommandLine node) {
+        String theirs = node.flags().get(setting);
+        if (setting == Setting.ID) {
+            return theirs != null && id() != null && !theirs.equals(id());
+        }
+        return flags.containsKey(setting) && !flags.get(setting).equals(theirs);
+    }
+
+    private static boolean isSamePath(@Nullable Object one, @Nullable Object other) {
+        return one == null || other == null
+                ? one == null && other == null
+                : Path.of(one.toString())
+                        .normalize()
+                        .equals(Path.of(other.toString()).normalize());
+    }
+
+    private boolean repeatsIdentity(@Nullable NodeCommandLine node) {
+        return node != null
+                && IDENTIFYING.stream()
+                        .filter(node.flags()::containsKey)
+                        .allMatch(flags::containsKey);
+    }
+
+    private boolean hasOtherId(DirectoryHolder holder) {
+        return holder.state() != null && id() != null && !holder.state().id().equals(id());
+    }
+
+    private @Nullable String id() {
+        return usable(Setting.ID, DaemonConfig::id);
+    }
+
+    @Nullable
+    Path pidFile() {
+        return usable(Setting.PID_FILE, DaemonConfig::pidFile);
+    }
+
+    /** Returns the value of the flag, or else that of the file if it can be used, or else null. */
+    private <T> @Nullable T usable(Setting setting, Function<SettingValues, @Nullable T> parser) {
         try {
-            return process.sees(file) ? DirectoryHolder.of(process) : null;
-        } catch (AccessDeniedException e) {
-            if (process.ownPid() == process.pid()) {
-                throw e;
+            return parser.apply(options);
+        } catch (ExitException unusable) {
+            if (flags.containsKey(setting)) {
+                throw unusable;
             }
             return null;
         }
     }
 
-    private boolean hasOtherFlags(NodeCommandLine node) {
-        String listen = invocation.flags().get(Setting.LISTEN);
-        return node.flags().containsKey(Setting.DATA)
-                || hasOtherId(node.flags().get(Setting.ID))
-                || listen != null && !listen.equals(node.flags().get(Setting.LISTEN));
-    }
-
-    private boolean hasOtherId(@Nullable String id) {
-        return id != null
-                && options.has(Setting.ID)
-                && !DaemonConfig.id(options).equals(id);
-    }
-
-    /**
-     * Returns whether the file leads to the node's data from the node's own working directory. From
-     * the command's, it has led elsewhere, so the command is for a node that works in this one.
-     */
-    private boolean isStillDescribed(NodeCommandLine node, DirectoryHolder holder)
-            throws IOException {
-        Path cwd = node.process().workingDirectory().orElse(null);
-        Path data = cwd == null || !options.has(Setting.DATA)
-                ? null
-                : cwd.resolve(DaemonConfig.dataAsTyped(options));
-        return data != null && Files.exists(data) && Files.isSameFile(data, holder.data());
-    }
-
-    /** Throws ExitException if the file names the directory of another node. */
-    private void requireSameId(DirectoryHolder holder, Path file) {
-        RunState state = holder.state();
-        NodeCommandLine node = holder.commandLine();
-        boolean overridesFile = node != null
-                && file.equals(node.file())
-                && !invocation.flags().containsKey(Setting.ID);
-        if (state == null || overridesFile || !options.has(Setting.ID)) {
-            return;
-        }
-        String id = DaemonConfig.id(options);
-        if (!id.equals(state.id())) {
-            throw new ExitException(
-                    ExitCode.IN_USE,
-                    "this command is for " + id + ", but " + state.id() + " runs on "
-                            + holder.data(),
-                    "correct " + file + ", or for " + state.id() + ": --data "
-                            + ShellWord.of(holder.data()));
-        }
-    }
-
-    /** A node goes on after its directory was deleted or moved. */
-    private @Nullable DirectoryHolder onDirectory() throws IOException {
+    private Path data() {
         if (!options.has(Setting.DATA) && fileProblem != null) {
             throw ExitException.usage(fileProblem
                     .advice()
                     .then(Step.of("or name the node by its directory: --data DIR")));
         }
-        Path data = DaemonConfig.data(options);
-        DirectoryHolder holder = DirectoryHolder.of(data);
-        return holder == null ? DirectoryHolder.formerOf(data) : holder;
-    }
-
-    @Nullable
-    Path pidFile() {
-        return DaemonConfig.pidFile(options);
+        return DaemonConfig.data(options);
     }
 
     /** Says where {@link #find} has found no node. */
@@ -211,43 +207,42 @@ public final class NodeLookup {
         if (invocation.pid() != null) {
             return "no node runs as process " + invocation.pid();
         }
-        Path data = DaemonConfig.data(options);
-        return "no node runs on " + data + (Files.exists(data) ? "" : ", which does not exist");
+        return "no node runs on " + data() + (Files.exists(data()) ? "" : ", which does not exist");
     }
 
     /**
-     * Returns a remark to append to {@link #nobody}, or "". It names the nodes whose configuration
-     * file has the same name as the command's. One of them may be meant, although nothing proves
-     * it: its id may have been edited too, or its working directory be hidden from this user.
+     * Returns {@link #nobody}, with a next step if the words lead to no node's data, but a running
+     * node was started with the same words. That node may be meant, or belong to another cluster.
      */
-    String namesakes() throws IOException {
-        Path file = invocation.config();
-        if (file == null
-                || NodeCommandLine.realFile(file) == null
-                || invocation.pid() != null
-                || invocation.flags().containsKey(Setting.DATA)) {
-            return "";
+    Advice absence() throws IOException {
+        if (invocation.pid() != null || Files.exists(data().resolve(Identity.FILE))) {
+            return Advice.of(nobody());
         }
-        Path name = file.getFileName();
-        List<String> nodes = new ArrayList<>();
-        for (LocalProcess process : FileLocks.owners()) {
-            NodeCommandLine node = NodeCommandLine.of(process);
-            Path config = node == null ? null : node.config();
-            if (config != null && Objects.equals(config.getFileName(), name)) {
-                nodes.add(process.toString());
+        boolean hasFile = NodeCommandLine.realFile(invocation.config()) != null;
+        List<String> steps = new ArrayList<>();
+        for (NodeCommandLine node : mayBeMeant()) {
+            if (flags.containsKey(Setting.DATA)
+                    || hasFile && isSamePath(invocation.config(), node.config())) {
+                LocalProcess process = node.process();
+                DirectoryHolder holder =
+                        process.isInspectable() ? DirectoryHolder.of(process) : null;
+                steps.add("if you mean " + process + ": --data "
+                        + (holder == null ? "DIR" : ShellWord.of(holder.data())));
             }
         }
-        return nodes.isEmpty()
-                ? ""
-                : "; if you mean " + Phrases.or(nodes) + ", started with a file named " + name
-                        + ", give --data its directory";
+        return steps.isEmpty()
+                ? Advice.of(nobody())
+                : Advice.of(
+                        nobody() + ", but a running node was started with the same words",
+                        steps.toArray(String[]::new));
     }
 
     /** Explains a failure to read a node's lock or process. */
     Advice unreadable(IOException cause) {
-        String place = options.has(Setting.DATA) ? " in " + DaemonConfig.data(options) : "";
+        Path data = usable(Setting.DATA, DaemonConfig::data);
         return Advice.of(
-                "cannot look for a node" + place + ": " + FileProblem.reason(cause),
+                "cannot look for a node" + (data == null ? "" : " in " + data) + ": "
+                        + FileProblem.reason(cause),
                 cause instanceof AccessDeniedException
                         ? AS_OWNER
                         : "give --data the node's directory");

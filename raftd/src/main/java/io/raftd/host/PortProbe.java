@@ -37,9 +37,25 @@ public final class PortProbe {
     /** Returns the id of the node, or null if no raftd answers in time. */
     public static @Nullable String node(InetSocketAddress address) {
         try {
-            return greet(address);
+            Welcome welcome = greet(address);
+            if (welcome != null) {
+                return welcome.getNode();
+            }
+            X509Certificate presented =
+                    CertificateProbe.fetch(address, TIMEOUT_MS).get(0);
+            return Objects.requireNonNullElse(
+                    CertificateClaims.of(presented).node(), Certificates.name(presented));
         } catch (IOException notRaftd) {
             return null;
+        }
+    }
+
+    /** Returns whether a node at the address welcomes a client without TLS. */
+    static boolean acceptsPlain(Endpoint address) {
+        try {
+            return greet(new InetSocketAddress(address.host(), address.port())) != null;
+        } catch (IOException notRaftd) {
+            return false;
         }
     }
 
@@ -83,7 +99,8 @@ public final class PortProbe {
                                 + " an address of this machine and a port above 1023");
     }
 
-    private static String greet(InetSocketAddress address) throws IOException {
+    /** Returns null if the node refuses the plain connection. */
+    private static @Nullable Welcome greet(InetSocketAddress address) throws IOException {
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         try (Socket socket = new Socket()) {
             socket.connect(address, TIMEOUT_MS);
@@ -93,17 +110,14 @@ public final class PortProbe {
             FramePrefix prefix = FramePrefix.of(
                     in.readInt(), in.readInt(), in.readInt(), in.readLong(), FrameLimits.PEER);
             if (prefix.kind() == FrameKind.REFUSED) {
-                X509Certificate presented =
-                        CertificateProbe.fetch(address, TIMEOUT_MS).get(0);
-                return Objects.requireNonNullElse(
-                        CertificateClaims.of(presented).node(), Certificates.name(presented));
+                return null;
             }
             if (prefix.kind() != FrameKind.WELCOME) {
                 throw new IOException("answered with " + prefix.kind());
             }
             byte[] header = new byte[prefix.headerLength()];
             in.readFully(header);
-            return Welcome.parseFrom(header).getNode();
+            return Welcome.parseFrom(header);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.raftd.host;
 
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.Flags;
+import io.raftd.config.Protection;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
 import io.raftd.text.Advice;
@@ -66,6 +67,28 @@ record ReloadOptions(Flags.Invocation command, NodeCommandLine node) {
                         ? "restart the node with " + option
                         : "set " + setting.flag().substring(2) + " in " + own
                                 + ", and reload without the option");
+    }
+
+    /**
+     * Returns the protection that the command asks for, or null if that depends on a file which
+     * only the node can read. A command that names the TLS files repeats the options of a start, so
+     * it also drops the flags that it lacks, such as {@code --accept-plain}.
+     */
+    @Nullable
+    Protection wanted() throws IOException {
+        Path file = NodeCommandLine.realFile(command.config()) == null
+                ? node.namedFile()
+                : command.config();
+        Path real = NodeCommandLine.realFile(file);
+        if (real == null ? node.config() != null : !isComparable(real)) {
+            return null;
+        }
+        Map<Setting, String> flags = node.resolvedFlags();
+        if (command.flags().containsKey(Setting.TLS) || command.flags().containsKey(Setting.CERT)) {
+            flags.keySet().retainAll(command.flags().keySet());
+        }
+        flags.putAll(differing());
+        return Protection.of(SettingValues.of(flags, Map.of(), file));
     }
 
     /** Returns a further line for the result if the command has settings that no reload changes. */

@@ -3,6 +3,8 @@ package io.raftd.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.config.DaemonConfig;
+import io.raftd.config.Protection;
+import io.raftd.protocol.Endpoint;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param objections how often a stop has found that the directory lacks data
  * @param loss what the last of those stops has found
  * @param reload the result of the last reload; null up to 1.2.0
+ * @param protection the protective settings that are in effect; null up to 1.4.0
  */
 public record RunState(
         Phase phase,
@@ -25,10 +28,11 @@ public record RunState(
         String directory,
         int objections,
         String loss,
-        @Nullable Reload reload) {
+        @Nullable Reload reload,
+        @Nullable Protection protection) {
     private static final Pattern NOTE =
             Pattern.compile("(STARTING|READY|STOPPING) +(.+)(?:\n(\\S+) (\\d{1,9}) (.*)"
-                    + "(?:\n(\\d{1,9}) (reloaded|failed) (.*))?)?");
+                    + "(?:\n(\\d{1,9}) (reloaded|failed) (.*)(?:\nprotection (.*)\n)?)?)?");
 
     /** Stands for a line break within the one line that a result has in the lock. */
     private static final String BREAK = "\t";
@@ -43,14 +47,16 @@ public record RunState(
         STOPPING
     }
 
-    public static RunState starting(DaemonConfig config, Path realDirectory) {
+    public static RunState starting(
+            DaemonConfig config, Path realDirectory, Protection protection) {
         return new RunState(
                 Phase.STARTING,
                 describe(config),
                 nameOf(realDirectory),
                 0,
                 "",
-                new Reload(0, false, ""));
+                new Reload(0, false, ""),
+                protection);
     }
 
     static String describe(DaemonConfig config) {
@@ -72,7 +78,7 @@ public record RunState(
         }
         Phase phase = Phase.valueOf(parts.group(1));
         return parts.group(3) == null
-                ? new RunState(phase, parts.group(2), "", 0, "", null)
+                ? new RunState(phase, parts.group(2), "", 0, "", null, null)
                 : new RunState(
                         phase,
                         parts.group(2),
@@ -84,23 +90,28 @@ public record RunState(
                                 : new Reload(
                                         Integer.parseInt(parts.group(6)),
                                         parts.group(7).equals("failed"),
-                                        parts.group(8).replace(BREAK, "\n")));
+                                        parts.group(8).replace(BREAK, "\n")),
+                        parts.group(9) == null ? null : Protection.parse(parts.group(9)));
     }
 
     /** Returns the state in a later phase. A phase that has passed changes nothing. */
     public RunState reach(Phase next) {
         return next.compareTo(phase) < 0
                 ? this
-                : new RunState(next, node, directory, objections, loss, reload);
+                : new RunState(next, node, directory, objections, loss, reload, protection);
     }
 
     public RunState object(String lost) {
-        return new RunState(phase, node, directory, objections + 1, lost, reload);
+        return new RunState(phase, node, directory, objections + 1, lost, reload, protection);
     }
 
     public RunState reloaded(boolean failed, String text) {
         Reload next = new Reload(reload == null ? 1 : reload.count + 1, failed, text);
-        return new RunState(phase, node, directory, objections, loss, next);
+        return new RunState(phase, node, directory, objections, loss, next, protection);
+    }
+
+    public RunState protectedBy(Protection now) {
+        return new RunState(phase, node, directory, objections, loss, reload, now);
     }
 
     String id() {
@@ -115,17 +126,22 @@ public record RunState(
                         .replace(")", "");
     }
 
+    Endpoint listen() {
+        return Endpoint.parse(node.split(" ", -1)[2]);
+    }
+
     /** Returns the address that the node advertises. */
     String address() {
         return node.substring(node.lastIndexOf(' ') + 1).replace(")", "");
     }
 
-    /** Returns three lines. The length of the first is the same in each phase. */
+    /** Returns four lines. The length of the first is the same in each phase. */
     public String note() {
         return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss
                 + (reload == null
                         ? ""
                         : "\n" + reload.count + (reload.failed ? " failed " : " reloaded ")
-                                + reload.text.replace("\n", BREAK));
+                                + reload.text.replace("\n", BREAK))
+                + (protection == null ? "" : "\nprotection " + protection.line());
     }
 }

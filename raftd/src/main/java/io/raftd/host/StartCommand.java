@@ -3,9 +3,12 @@ package io.raftd.host;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
+import io.raftd.config.Protection;
+import io.raftd.config.SettingValues;
 import io.raftd.host.RunState.Phase;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,10 +33,12 @@ public final class StartCommand {
     }
 
     private final DaemonConfig config;
+    private final SettingValues options;
     private Polling polling = new Polling(TIMEOUT);
     private boolean waited;
 
-    public StartCommand(DaemonConfig config) {
+    public StartCommand(DaemonConfig config, SettingValues options) {
+        this.options = options;
         this.config = config;
     }
 
@@ -107,6 +112,10 @@ public final class StartCommand {
                             + wanted,
                     "correct the options, or first: raftd stop --data "
                             + ShellWord.of(config.data()));
+        }
+        Advice lacking = holder.lacking(Protection.of(options));
+        if (lacking != null) {
+            throw new ExitException(ExitCode.IN_USE, lacking);
         }
         return holder.is(Phase.READY);
     }

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.storage.file.DirectoryLock;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -37,7 +38,14 @@ public final class StopCommand {
     public String run() {
         try {
             DirectoryHolder holder = lookup.find();
-            return holder == null ? lookup.nobody() + lookup.namesakes() : stop(holder);
+            if (holder != null) {
+                return stop(holder);
+            }
+            Advice absence = lookup.absence();
+            if (!absence.steps().isEmpty()) {
+                throw ExitException.usage(absence);
+            }
+            return absence.problem();
         } catch (IOException e) {
             throw ExitException.usage(lookup.unreadable(e));
         }

@@ -35,7 +35,7 @@ class BackupTableTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "dir = 'b'",
+                "dir = ''",
                 "keep = 0",
                 "keep = '7'",
                 "interval = 5",

@@ -1,6 +1,8 @@
 package io.raftctl.cli.config;
 
+import io.raftd.files.FileProblem;
 import io.raftd.files.TypedPath;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,8 +71,15 @@ public final class NodeFile {
         return tls;
     }
 
-    private static String absolutePath(TomlValue value) {
-        return Path.of(value.text()).toAbsolutePath().toString();
+    private String absolutePath(TomlValue value) {
+        try {
+            return TypedPath.baseOf(path)
+                    .resolve(TypedPath.parse(value.text(), "raftd"))
+                    .toString();
+        } catch (IOException e) {
+            throw value.invalid(
+                    "cannot be resolved: " + FileProblem.reason(e), TypedPath.FULL_PATH);
+        }
     }
 
     /**
@@ -116,10 +125,7 @@ public final class NodeFile {
                     "names no directory for backups",
                     "add the lines [backup] and dir = \"/var/backups/raftd\" at its end");
         }
-        if (!dir.text().startsWith("/")) {
-            throw dir.invalid("cannot be '" + dir.text() + "'", TypedPath.FULL_PATH);
-        }
-        return Path.of(dir.text());
+        return Path.of(absolutePath(dir));
     }
 
     /** Returns the setting {@code keep} of the table {@code [backup]}, or 7 if it is not set. */

@@ -41,6 +41,9 @@ public final class DirectoryLayout {
     public static final String RIGHTS_REVISION = ".rights-revision";
     public static final String STATE_LIMITED = ".state-limited";
 
+    /** An empty file which says that the keys have been behind TLS. It outlasts a recovery. */
+    public static final String HAD_TLS = ".had-tls";
+
     /** Begins the name of a folder with the data of an earlier node, which raftd ignores. */
     public static final String OLD = "old-";
 

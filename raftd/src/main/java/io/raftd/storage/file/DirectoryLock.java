@@ -47,7 +47,7 @@ public final class DirectoryLock implements Closeable {
     /** A process that shares a lock on this byte wants the holder to stop only if that is safe. */
     public static final long SAFE_STOP_BYTE = LOCKED_BYTES + 1;
 
-    private static final int MAX_BYTES = 1024;
+    private static final int MAX_BYTES = 64 << 10;
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,9})\n?(.*)", Pattern.DOTALL);
 
     private final List<FileChannel> held = new ArrayList<>();

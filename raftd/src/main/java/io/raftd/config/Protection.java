@@ -1,0 +1,161 @@
+package io.raftd.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.security.AccessPolicy;
+import io.raftd.text.Advice;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
+import io.raftd.tls.TlsFiles;
+import io.raftd.units.Quantities;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that protect a node. A setting is left out if it has its most permissive value, so a
+ * node is protected as wanted if it has all the wanted entries.
+ *
+ * @param entries the value of each, by its key in the configuration file
+ */
+public record Protection(Map<String, String> entries) {
+    private static final String ON = "on";
+
+    public static Protection of(SettingValues options) {
+        Map<String, String> entries = new LinkedHashMap<>();
+        boolean tls = TlsConfig.isOn(options);
+        boolean plain = !tls || options.isOn(Setting.ACCEPT_PLAIN);
+        boolean anonymous = !tls || TlsConfig.acceptsAnonymous(options);
+        if (tls) {
+            entries.put(Setting.TLS.key(), ON);
+            addFiles(entries, options);
+            addRules(entries, options.policy());
+            if (options.get(Setting.TLS_MIN_VERSION, TlsConfig::versionsFrom).size() == 1) {
+                entries.put(Setting.TLS_MIN_VERSION.key(), ON);
+            }
+        }
+        addIf(entries, Setting.ACCEPT_PLAIN, !plain);
+        addIf(entries, Setting.CLIENT_CERTS, !anonymous);
+        addIf(
+                entries,
+                Setting.ENFORCE_CA_CONSTRAINTS,
+                tls && options.isOn(Setting.ENFORCE_CA_CONSTRAINTS));
+        addIf(entries, Setting.INSECURE, !options.isOn(Setting.INSECURE) || !plain && !anonymous);
+        addIf(entries, Setting.ETCD, !options.isOn(Setting.ETCD));
+        addIf(
+                entries,
+                Setting.ENABLE_FAULT_INJECTION,
+                !options.isOn(Setting.ENABLE_FAULT_INJECTION));
+        long ttlMs = options.get(Setting.TOKEN_TTL, Quantities::duration).toMillis();
+        if (ttlMs > 0) {
+            entries.put(Setting.TOKEN_TTL.key(), Long.toString(ttlMs));
+        }
+        return new Protection(entries);
+    }
+
+    private static void addIf(Map<String, String> entries, Setting setting, boolean protects) {
+        if (protects) {
+            entries.put(setting.key(), ON);
+        }
+    }
+
+    private static void addFiles(Map<String, String> entries, SettingValues options) {
+        Path directory = TlsConfig.path(options, Setting.TLS);
+        addFile(entries, options, Setting.CACERT, Setting.PEER_CACERT, directory, TlsFiles.CA);
+        addFile(entries, options, Setting.CERT, Setting.PEER_CERT, directory, TlsFiles.CERTIFICATE);
+        addFile(entries, options, Setting.KEY, Setting.PEER_KEY, directory, TlsFiles.KEY);
+    }
+
+    private static void addFile(
+            Map<String, String> entries,
+            SettingValues options,
+            Setting forClients,
+            Setting forPeers,
+            @Nullable Path directory,
+            String standardName) {
+        String standard =
+                directory == null ? "" : directory.resolve(standardName).toString();
+        String shared = Objects.toString(TlsConfig.path(options, forClients), standard);
+        entries.put(forClients.key(), shared);
+        entries.put(forPeers.key(), Objects.toString(TlsConfig.path(options, forPeers), shared));
+    }
+
+    private static void addRules(Map<String, String> entries, AccessPolicy policy) {
+        entries.put("roles", digest(policy.roles().entrySet()));
+        if (!policy.denied().isEmpty()) {
+            entries.put("deny", digest(policy.denied()));
+        }
+    }
+
+    private static String digest(Collection<?> rules) {
+        String all = rules.stream().map(String::valueOf).sorted().collect(Collectors.joining("\n"));
+        return UUID.nameUUIDFromBytes(all.getBytes(UTF_8)).toString();
+    }
+
+    /** Returns the keys of the entries that a running node lacks, or has with another value. */
+    public List<String> missingIn(Protection running) {
+        if (entries.containsKey(Setting.TLS.key())
+                && !running.entries.containsKey(Setting.TLS.key())) {
+            return List.of(Setting.TLS.key());
+        }
+        List<String> missing = entries.keySet().stream()
+                .filter(key -> !isSame(entries.get(key), running.entries.get(key)))
+                .toList();
+        return missing.stream()
+                .filter(key -> !key.startsWith("peer-") || !missing.contains(key.substring(5)))
+                .toList();
+    }
+
+    /** Explains the result of {@link #missingIn}. */
+    public static Advice notInEffect(String node, List<String> missing, Path data) {
+        return Advice.of(
+                node + " still runs without the new setting of " + Phrases.and(missing),
+                "raftd stop --data " + ShellWord.of(data) + ", and start it again");
+    }
+
+    /** A file may have been named through different links. */
+    private static boolean isSame(@Nullable String wanted, @Nullable String actual) {
+        try {
+            return wanted != null
+                    && actual != null
+                    && (wanted.equals(actual)
+                            || wanted.startsWith("/")
+                                    && Files.isSameFile(Path.of(wanted), Path.of(actual)));
+        } catch (IOException oneIsAbsent) {
+            return false;
+        }
+    }
+
+    /** Returns whether connections without TLS are refused. */
+    public boolean refusesPlain() {
+        return entries.containsKey(Setting.ACCEPT_PLAIN.key());
+    }
+
+    /** Returns the entries as one line, which {@link #parse} reads. */
+    public String line() {
+        return entries.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), UTF_8))
+                .collect(Collectors.joining(" "));
+    }
+
+    public static Protection parse(String line) {
+        Map<String, String> entries = new LinkedHashMap<>();
+        for (String entry : line.split(" ", -1)) {
+            String[] parts = entry.split("=", 2);
+            if (parts.length == 2) {
+                entries.put(parts[0], URLDecoder.decode(parts[1], UTF_8));
+            }
+        }
+        return new Protection(entries);
+    }
+}
