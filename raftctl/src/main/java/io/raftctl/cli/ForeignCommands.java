@@ -167,7 +167,8 @@ final class ForeignCommands {
     static @Nullable TypedLine translate(TypedLine line) {
         String option = line.unknownOption();
         if (option != null) {
-            return translateOption(line, withTwoDashes(option));
+            // Help exits with 0 although nothing was done, so it takes the exact spelling.
+            return option.equals("-help") ? null : translateOption(line, withTwoDashes(option));
         }
         String verb = line.unknownVerb();
         return verb == null ? null : translateVerb(line, verb);

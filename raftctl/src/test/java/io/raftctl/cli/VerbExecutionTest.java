@@ -84,4 +84,12 @@ class VerbExecutionTest {
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains("raftctl does not expand", "next: write the full path");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-help", "kv put k v -help", "kv put k v -host=x", "kv get k -qh"})
+    void wordThatOnlyContainsTheShortHelpOptionIsRefused(String line) {
+        Cli.Result result = cluster.cli().run(line.split(" "));
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.out()).isEmpty();
+    }
 }

@@ -30,7 +30,8 @@ final class ConfigurationPage {
                         + " format is TOML, with one key per line. Each key under KEYS is"
                         + " named after a command-line option of raftd: for example,"
                         + " `listen` stands for `--listen`. Both the options and the"
-                        + " environment variable RAFTD_LOG_LEVEL override the file. If a"
+                        + " environment variable RAFTD_LOG_LEVEL override the file. A path"
+                        + " is relative to the file's directory. If a"
                         + " key is unknown or a value is invalid, raftd reports the line"
                         + " and exits with status 2.")
                 .paragraph("`raftd check --config FILE` checks the file without starting a "
@@ -80,7 +81,7 @@ final class ConfigurationPage {
                         + " settings in this table.")
                 .item(
                         Roff.bold("dir") + " = " + form("DIR"),
-                        "The absolute path of the directory that holds the backups.")
+                        "The directory that holds the backups.")
                 .item(
                         Roff.bold("keep") + " = " + form("NUMBER"),
                         "How many good backups to keep. Default: 7.")

@@ -226,8 +226,10 @@ public final class NodeLookup {
                 LocalProcess process = node.process();
                 DirectoryHolder holder =
                         process.isInspectable() ? DirectoryHolder.of(process) : null;
-                steps.add("if you mean " + process + ": --data "
-                        + (holder == null ? "DIR" : ShellWord.of(holder.data())));
+                if (holder == null || !flags.containsKey(Setting.ID) || !hasOtherId(holder)) {
+                    steps.add("if you mean " + process + ": --data "
+                            + (holder == null ? "DIR" : ShellWord.of(holder.data())));
+                }
             }
         }
         return steps.isEmpty()

@@ -1,6 +1,7 @@
 package io.raftd.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.logging.LogFormat;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /**
@@ -290,6 +292,13 @@ class DaemonConfigTest {
                 .contains("Check the configuration");
         assertThat(new Flags("1.2").parse(new String[] {"--id", "@home"}).flags())
                 .containsEntry(Setting.ID, "@home");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-heartbeat=200ms", "-history", "-help", "-hV", "-Vx", "-Version"})
+    void wordThatOnlyBeginsLikeHelpOrVersionIsRefused(String word) {
+        assertThatThrownBy(() -> new Flags("1").parse(new String[] {"start", word}))
+                .hasMessageContaining("no option '" + word.split("=", 2)[0] + "'");
     }
 
     @Test

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.NodeOptions.Listed;
+import io.raftd.node.port.BootstrapMessage.Application;
+import io.raftd.node.port.BootstrapMessage.Condition;
+import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Settings;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory.Opened;
@@ -18,6 +22,52 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a {@link Node} that has started and has given its disk no work yet. */
 class NodeStartTest {
     private static final long SECOND = 1_000_000_000;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void loneFounderWaitsForCallsFromAFormerCluster(boolean called) {
+        ManualPorts ports = new ManualPorts();
+        Opened opened = DataDirectories.open(
+                new CrashableFiles(), "n1", new Options(64 << 10), UUID::randomUUID);
+        NodeOptions options = new NodeOptions(
+                "here:1",
+                "here:1",
+                List.of(new Listed("n1", "here:1")),
+                Settings.of(SECOND, SECOND / 10, 1 << 20, 1 << 20),
+                1000,
+                SnapshotPolicy.DEFAULT,
+                PeerCapabilities.THIS_RELEASE,
+                StateBudget.UNLIMITED,
+                false,
+                List.of(),
+                false);
+        Node node = new Node(
+                opened.recovered(),
+                options,
+                bound -> 0,
+                ports.ports(new NoSnapshots(), new KeyValueStore()),
+                0);
+
+        // The wait begins with the first turn, however long the start has taken.
+        node.turn(10 * SECOND, 0);
+        node.turn(12 * SECOND, 0);
+        ports.runJobs();
+        assertThat(ports.storageCalls).noneMatch(call -> call.startsWith("form"));
+
+        if (called) {
+            node.offer(new Input.ReceivedBootstrap(new Application(
+                    new ReplicaId("n2", UUID.randomUUID()),
+                    "there:1",
+                    UUID.randomUUID(),
+                    Condition.LEADERLESS,
+                    PeerCapabilities.THIS_RELEASE,
+                    List.of())));
+        }
+        node.turn(13 * SECOND, 0);
+        ports.runJobs();
+        assertThat(ports.storageCalls.stream().anyMatch(call -> call.startsWith("form")))
+                .isEqualTo(!called);
+    }
 
     /** A monotonic clock may start at any value, also at a negative one. */
     @ParameterizedTest
