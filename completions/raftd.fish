@@ -156,7 +156,7 @@ function __raftd_options
     printf '%s\t%s\n' --client-certs 'Whether clients need a certificate: required or optional'
     printf '%s\t%s\n' --token-ttl 'How long an etcd client can start new calls after its login'
     printf '%s\t%s\n' --accept-plain 'Also accept connections without TLS'
-    printf '%s\t%s\n' --insecure 'Allow the node to listen on a non-loopback address without TLS'
+    printf '%s\t%s\n' --insecure 'Allow the node to run without TLS on a non-loopback address, or on a data directory that has had TLS'
     printf '%s\t%s\n' --election-timeout 'How long a node waits to hear from a leader before it starts an election'
     printf '%s\t%s\n' --heartbeat 'The time between heartbeats of a leader'
     printf '%s\t%s\n' --leader-priority 'A leader hands over to a voter of higher priority that has kept up for ten seconds'
