@@ -87,7 +87,7 @@ final class AssemblySettings {
                 memory.logCache());
         return new NodeOptions(
                 address(config, member).toString(),
-                config.addresses().own().toString(),
+                config.ownAddress(member).toString(),
                 config.seeds().bootstrap(),
                 settings,
                 memory.pendingWrites(),

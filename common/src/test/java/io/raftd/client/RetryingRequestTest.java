@@ -86,12 +86,12 @@ class RetryingRequestTest {
     @Test
     void sendsNoWriteToMembersThatOnlyAPossibleCopyHasNamed() {
         Endpoint original = openCopyThatNames("d");
-        assertThat(dials()).doesNotContain(original);
-
-        // An earlier request for the status has connected to it.
-        open(original, "d", "d");
         send(A);
         answer(A, ErrorCode.NO_LEADER, null);
+        assertThat(dials()).containsExactly(B, C);
+
+        // A request for the status connects to it.
+        open(original, "d", "d");
         assertThat(request.next(now)).isInstanceOf(RequestStep.Wait.class);
 
         request.askUnconfirmed(true);
@@ -109,10 +109,7 @@ class RetryingRequestTest {
     private Endpoint openCopyThatNames(String other) {
         Welcome.Builder welcome = Welcome.newBuilder().setNode("a");
         routes.opened(A, welcome.addUnconfirmedMembers(member(other)).build(), now);
-        dials();
-        Endpoint named = Endpoint.parse(member(other).getAddress());
-        assertThat(routes.peer(named).state).isEqualTo(RoutingTable.LinkState.CLOSED);
-        return named;
+        return Endpoint.parse(member(other).getAddress());
     }
 
     @Test

@@ -66,12 +66,7 @@ public record DaemonConfig(
             Endpoint listen,
             Endpoint advertise,
             boolean advertised,
-            @Nullable Endpoint metrics) {
-        /** Returns the address that the node was given as its own, whatever a list says. */
-        public Endpoint own() {
-            return advertised ? advertise : listen;
-        }
-    }
+            @Nullable Endpoint metrics) {}
 
     /**
      * The peers that this node contacts to form, join or find a cluster. At least one of the two
@@ -225,6 +220,17 @@ public record DaemonConfig(
                 && listen().host().equals(advertise.host())
                 && listen().port() != advertise.port();
         return moved ? listen() : advertise;
+    }
+
+    /**
+     * Works like {@link #address}, but returns the {@code --listen} address if that is certainly
+     * another one than that in {@code --bootstrap}. A clone of a machine keeps the original's list.
+     */
+    public Endpoint ownAddress(boolean member) {
+        Endpoint address = address(member);
+        return !addresses.advertised && Endpoint.areApart(address.toString(), listen().toString())
+                ? listen()
+                : address;
     }
 
     /**

@@ -138,8 +138,8 @@ public final class Flags {
                         .type(String.class)
                         .description("Read settings from a TOML file. "
                                 + "If FILE is '-', it is read from stdin. The file's"
-                                + " keys are the names of these options, and its paths are relative to"
-                                + " its directory. Options and "
+                                + " keys are the names of these options, and its paths are"
+                                + " relative to its directory. Options and "
                                 + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build())
                 .addOption(OptionSpec.builder(DETACH)

@@ -123,6 +123,10 @@ public record TlsConfig(
         };
     }
 
+    public boolean acceptsPlain() {
+        return accepted.plain();
+    }
+
     /** Returns what the node will warn of when it runs. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(policy.flaws(certificate).values());

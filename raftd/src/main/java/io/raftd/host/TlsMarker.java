@@ -44,7 +44,7 @@ public final class TlsMarker {
         TlsConfig tls = config.tls();
         try (DataFiles files = directory.forAnotherThread()) {
             boolean marked = files.stat(DirectoryLayout.HAD_TLS) != null;
-            if (!marked && tls != null && !tls.accepted().plain()) {
+            if (!marked && tls != null && !tls.acceptsPlain()) {
                 files.create(DirectoryLayout.HAD_TLS);
                 files.fsync(DirectoryLayout.HAD_TLS);
                 files.fsyncDirectory("");

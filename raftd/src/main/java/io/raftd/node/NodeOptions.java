@@ -10,8 +10,7 @@ import java.util.stream.Stream;
  * The settings with which a node starts.
  *
  * @param address where other nodes reach this node
- * @param ownAddress the advertised address if one was given, or else the one that the node binds.
- *     It differs from {@code address} if that was taken from the bootstrap list.
+ * @param ownAddress the same, unless that comes from the bootstrap list and the node binds another
  * @param bootstrap the nodes that form a new cluster, including this node. If the list is empty,
  *     the node waits for an existing cluster to add it. The list is ignored once the node belongs
  *     to a cluster.

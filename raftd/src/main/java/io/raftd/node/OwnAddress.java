@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.node.port.Refusal;
-import io.raftd.protocol.Endpoint;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Member;
 import io.raftd.text.Advice;
@@ -34,13 +33,9 @@ final class OwnAddress {
     @Nullable
     String unrecorded() {
         Member recorded = confirmed || raft.leader() != null ? null : recorded();
-        if (recorded == null) {
-            return null;
-        }
-        if (Endpoint.areApart(recorded.address(), options.ownAddress())) {
-            return options.ownAddress();
-        }
-        return recorded.address().equals(options.address()) ? null : options.address();
+        return recorded == null || recorded.address().equals(options.ownAddress())
+                ? null
+                : options.ownAddress();
     }
 
     private @Nullable Member recorded() {
