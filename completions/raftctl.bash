@@ -451,7 +451,7 @@ _raftctl_place() {
         arguments=('@files' '@files')
         ;;
     'snapshot restore')
-        options+=' --prefix --data-dir --id --listen --config --bump-revision --force --dry-run --stall-timeout'
+        options+=' --prefix --data-dir --id --listen --config --bump-revision --force --dry-run --stall-timeout --no-fence'
         arguments=('@files')
         ;;
     'snapshot install')
@@ -541,29 +541,29 @@ _raftctl_place() {
         verbs='break'
         ;;
     'locks break')
-        options+=' --force --dry-run'
+        options+=' --force --dry-run --no-fence'
         ;;
     'leases')
         verbs='revoke'
         ;;
     'leases revoke')
-        options+=' --empty --owner --dry-run'
+        options+=' --empty --owner --dry-run --no-fence'
         rest=''
         ;;
     'undo')
-        options+=' --revision --prefix --by --dry-run'
+        options+=' --revision --prefix --by --dry-run --no-fence'
         ;;
     'import')
         verbs='etcd'
         ;;
     'import etcd')
-        options='--file --prefix --merge --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
+        options='--file --prefix --merge --force --dry-run --no-fence --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
         ;;
     'export')
         verbs='etcd'
         ;;
     'export etcd')
-        options='--prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --from --endpoints --cacert --cert --key --user'
+        options='--prefix --force --dry-run --no-fence --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --from --endpoints --cacert --cert --key --user'
         ;;
     'tls')
         verbs='init node client renew rotate-ca show'
@@ -621,11 +621,11 @@ _raftctl_place() {
         options+=' --dry-run'
         ;;
     'role grant-permission')
-        options+=' --prefix --from-key --dry-run'
+        options+=' --prefix --from-key --force --dry-run'
         arguments=('' 'read write readwrite' '' '')
         ;;
     'role revoke-permission')
-        options+=' --prefix --from-key --dry-run'
+        options+=' --prefix --from-key --force --dry-run'
         ;;
     'auth')
         verbs='status enable disable'
@@ -690,31 +690,31 @@ _raftctl_place() {
         verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
         ;;
     'bench put')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep'
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench get')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --stale'
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --no-fence --stale'
         ;;
     'bench mixed')
-        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --reads'
+        options+=' --clients --inflight --rate --size --keys --distribution --warmup --duration --interval --every --keep --no-fence --reads'
         ;;
     'bench W1')
-        options+=' --warmup --duration --interval --every --keep'
+        options+=' --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench W2')
-        options+=' --warmup --duration --interval --every --keep'
+        options+=' --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench W3')
-        options+=' --warmup --duration --interval --every --keep'
+        options+=' --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench W4')
-        options+=' --warmup --duration --interval --every --keep'
+        options+=' --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench W5')
-        options+=' --warmup --duration --interval --every --keep'
+        options+=' --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench W6')
-        options+=' --warmup --duration --interval --every --keep'
+        options+=' --warmup --duration --interval --every --keep --no-fence'
         ;;
     'bench W7')
         options+=' --trials --stop --dir'
@@ -726,7 +726,7 @@ _raftctl_place() {
         options+=' --warmup --duration --dir'
         ;;
     'bench W10')
-        options+=' --trials --keep'
+        options+=' --trials --keep --no-fence'
         ;;
     'context')
         verbs='list add remove use show'

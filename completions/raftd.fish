@@ -152,7 +152,7 @@ function __raftd_options
     printf '%s\t%s\n' --peer-key 'The private key of --peer-cert'
     printf '%s\t%s\n' --local-tls 'Make raftctl on this machine use the ca.crt, tls.crt and tls.key in DIR, for example for backups and health checks'
     printf '%s\t%s\n' --tls-min-version 'The oldest version of TLS that clients may use: 1.2 or 1.3'
-    printf '%s\t%s\n' --enforce-ca-constraints 'Refuse a certificate that its CA was not allowed to issue, because of the CA\'s name constraints, usages or path length'
+    printf '%s\t%s\n' --enforce-ca-constraints 'Has no effect, because a CA\'s constraints are always enforced'
     printf '%s\t%s\n' --client-certs 'Whether clients need a certificate: required or optional'
     printf '%s\t%s\n' --token-ttl 'How long an etcd client can start new calls after its login'
     printf '%s\t%s\n' --accept-plain 'Also accept connections without TLS'

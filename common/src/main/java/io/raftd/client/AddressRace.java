@@ -37,7 +37,7 @@ final class AddressRace implements Closeable {
     }
 
     private void start(Endpoint address, ByteStream carrier) {
-        attempts.add(new Greeting(address, engine.secure(carrier, peer.endpoint), engine.hello));
+        attempts.add(new Greeting(address, engine.secure(carrier, peer.endpoint), engine));
     }
 
     /** Advances all attempts. Returns the best one once that is known, and closes the others. */

@@ -33,6 +33,11 @@ interface ByteStream extends Closeable {
         return null;
     }
 
+    /** Returns whether the bytes of this connected stream are known to stay on this machine. */
+    default boolean isLoopback() {
+        return false;
+    }
+
     /**
      * Reads available bytes into the buffer. Returns the byte count, or -1 at the end of the
      * stream.

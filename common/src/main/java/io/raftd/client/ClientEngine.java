@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
+import io.raftd.tls.TlsException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +46,7 @@ final class ClientEngine implements Closeable {
     private final ClusterMemory memory;
     private final Network network;
     private final TlsStream.@Nullable Layer tls;
+    private final boolean plainPasswords;
 
     private final List<RequestPipeline> pipelines = new ArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
@@ -69,13 +71,20 @@ final class ClientEngine implements Closeable {
             @Nullable UUID only,
             ClusterMemory memory,
             ByteStream.Factory sockets) {
-        this(options, only, memory, new SocketNetwork(sockets));
+        this(options, only, memory, networkFor(options, sockets));
+    }
+
+    /** Opens the real network, unless the options lack the TLS that an endpoint demands. */
+    static Network networkFor(ClientOptions options, ByteStream.Factory sockets) {
+        options.checkHttps();
+        return new SocketNetwork(sockets);
     }
 
     ClientEngine(
             ClientOptions options, @Nullable UUID only, ClusterMemory memory, Network network) {
         this.memory = memory;
         this.network = network;
+        plainPasswords = options.plainPasswords();
         now = network.nanoTime();
         tls = options.tls() == null ? null : new TlsStream.Layer(options.tls());
         ByteString required = only == null ? ByteString.EMPTY : Uuids.bytes(only);
@@ -112,6 +121,29 @@ final class ClientEngine implements Closeable {
     /** Adds TLS to a stream that leads to the endpoint, if this client uses TLS. */
     ByteStream secure(ByteStream stream, Endpoint endpoint) {
         return tls == null ? stream : tls.over(stream, endpoint);
+    }
+
+    boolean usesTls() {
+        return tls != null;
+    }
+
+    /** Returns whether a password may be written to a connected stream. */
+    boolean mayCarryPassword(ByteStream stream) {
+        return usesTls() || plainPasswords || stream.isLoopback();
+    }
+
+    /** Throws unless the HELLO, which has the login, may be written to a connected stream. */
+    void checkHello(ByteStream stream) throws TlsException {
+        if (!hello.getUser().isEmpty() && !mayCarryPassword(stream)) {
+            throw plainPassword();
+        }
+    }
+
+    static TlsException plainPassword() {
+        return new TlsException(
+                "the password was not sent, because the connection has no TLS",
+                "run again with --tls DIR, or on a trusted network with --tls off"
+                        + " (in Java: withTls or withPlainPasswords)");
     }
 
     /** Runs a request until it finishes, the thread is interrupted, or the engine is closed. */

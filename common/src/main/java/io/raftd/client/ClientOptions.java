@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
+import io.raftd.text.InvalidInputException;
 import io.raftd.tls.TlsCredentials;
 import java.time.Duration;
 import java.util.List;
@@ -15,13 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param dialTimeout the time allowed for connecting to a node, including the handshake
  * @param tls the client's certificate and trusted CAs, or null for plain connections
  * @param login the user to log in as, or null for none
+ * @param plainPasswords whether a password may leave this machine without TLS
  */
 public record ClientOptions(
         List<Endpoint> endpoints,
         Duration timeout,
         Duration dialTimeout,
         @Nullable TlsCredentials tls,
-        @Nullable Login login) {
+        @Nullable Login login,
+        boolean plainPasswords) {
+    /** Creates options with which a password leaves this machine only over TLS. */
+    public ClientOptions(
+            List<Endpoint> endpoints,
+            Duration timeout,
+            Duration dialTimeout,
+            @Nullable TlsCredentials tls,
+            @Nullable Login login) {
+        this(endpoints, timeout, dialTimeout, tls, login, false);
+    }
+
     /** Creates options for plain connections. */
     public ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration dialTimeout) {
         this(endpoints, timeout, dialTimeout, null);
@@ -53,7 +66,8 @@ public record ClientOptions(
     /**
      * Returns options for plain connections, with a timeout of 10 s.
      *
-     * @param endpoints one or more {@code HOST:PORT}, separated by commas
+     * @param endpoints one or more {@code HOST:PORT}, separated by commas. One with
+     *     {@code https://} needs {@link #withTls}.
      */
     public static ClientOptions of(String endpoints) {
         return new ClientOptions(
@@ -62,17 +76,36 @@ public record ClientOptions(
 
     /** Returns these options with another time limit for each request, including its retries. */
     public ClientOptions withTimeout(Duration other) {
-        return new ClientOptions(endpoints, other, dialTimeout, tls, login);
+        return new ClientOptions(endpoints, other, dialTimeout, tls, login, plainPasswords);
     }
 
     /** Returns these options with other TLS credentials, or with none. */
     public ClientOptions withTls(@Nullable TlsCredentials other) {
-        return new ClientOptions(endpoints, timeout, dialTimeout, other, login);
+        return new ClientOptions(endpoints, timeout, dialTimeout, other, login, plainPasswords);
     }
 
     /** Returns these options with another login, or with none. */
     public ClientOptions withLogin(@Nullable Login other) {
-        return new ClientOptions(endpoints, timeout, dialTimeout, tls, other);
+        return new ClientOptions(endpoints, timeout, dialTimeout, tls, other, plainPasswords);
+    }
+
+    /**
+     * Returns these options with the permission to send passwords to other machines without TLS.
+     * Anybody on the network can read them then.
+     */
+    public ClientOptions withPlainPasswords() {
+        return new ClientOptions(endpoints, timeout, dialTimeout, tls, login, true);
+    }
+
+    /** Throws if an endpoint demands TLS, and these options have none. */
+    void checkHttps() {
+        for (Endpoint endpoint : endpoints) {
+            if (endpoint.https() && tls == null) {
+                throw new InvalidInputException(
+                        endpoint.withScheme() + " demands TLS, but the options have no CA",
+                        "add one with withTls, or leave out https://");
+            }
+        }
     }
 
     /**

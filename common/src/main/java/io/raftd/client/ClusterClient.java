@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,12 @@ public final class ClusterClient implements Closeable {
     private final RequestPipeline pipeline;
     private volatile @Nullable Duration laterTimeout;
     private volatile boolean served;
+    private volatile @Nullable Interceptor interceptor;
+
+    /** Sees each request for a single node, and may change the request or its outcome. */
+    public interface Interceptor {
+        Outcome call(Request request, Function<Request, Outcome> send);
+    }
 
     /** Creates a client. The first request opens the connections. */
     public ClusterClient(ClientOptions options) {
@@ -47,7 +54,7 @@ public final class ClusterClient implements Closeable {
      * @param memory the cluster id and members learned by earlier clients in this process
      */
     public ClusterClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
-        this(options, only, memory, new SocketNetwork(TcpStream.FACTORY));
+        this(options, only, memory, ClientEngine.networkFor(options, TcpStream.FACTORY));
     }
 
     ClusterClient(
@@ -187,7 +194,20 @@ public final class ClusterClient implements Closeable {
         return attempt(request, body, node, timeout);
     }
 
+    /** Passes all later requests through the interceptor, except those for all nodes. */
+    public void intercept(Interceptor with) {
+        interceptor = with;
+    }
+
     private Outcome attempt(
+            Request request, ByteString body, @Nullable String node, Duration timeout) {
+        Interceptor first = interceptor;
+        return first == null
+                ? send(request, body, node, timeout)
+                : first.call(request, changed -> send(changed, body, node, timeout));
+    }
+
+    private Outcome send(
             Request request, ByteString body, @Nullable String node, Duration timeout) {
         long now = engine.nanoTime();
         RetryingRequest retrying = new RetryingRequest(

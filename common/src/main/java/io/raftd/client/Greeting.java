@@ -4,7 +4,6 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
-import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Welcome;
 import java.io.EOFException;
 import java.io.IOException;
@@ -27,16 +26,18 @@ final class Greeting {
     final Endpoint address;
     final ByteStream stream;
 
+    private final ClientEngine engine;
     private final ByteBuffer hello;
     private ByteBuffer in = ByteBuffer.allocate(NodeConnection.BUFFER);
     private boolean connected;
     private State state = State.PENDING;
     private @Nullable IOException failure;
 
-    Greeting(Endpoint address, ByteStream stream, Hello hello) {
+    Greeting(Endpoint address, ByteStream stream, ClientEngine engine) {
+        this.engine = engine;
         this.address = address;
         this.stream = stream;
-        this.hello = ByteBuffer.wrap(Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY));
+        this.hello = ByteBuffer.wrap(Frame.encode(FrameKind.HELLO, 0, engine.hello, Frame.EMPTY));
     }
 
     State state() {
@@ -60,6 +61,7 @@ final class Greeting {
             connected = connected || stream.connect();
             if (connected) {
                 if (hello.hasRemaining()) {
+                    engine.checkHello(stream);
                     stream.write(hello);
                 } else {
                     stream.flush();

@@ -87,6 +87,11 @@ final class NodeConnection {
         return header.getSerializedSize() <= limits.maxHeader() && body.length <= limits.maxBody();
     }
 
+    /** Returns whether a password may be sent over this open connection. */
+    boolean mayCarryPassword() {
+        return engine.mayCarryPassword(Objects.requireNonNull(stream));
+    }
+
     /** Returns the number of bytes written to the stream so far. */
     long written() {
         return written;
@@ -250,6 +255,10 @@ final class NodeConnection {
     private void fail(IOException e) {
         if (e instanceof TlsException tls) {
             fail(ErrorCode.DENIED, cause(tls.advice(), "refused"));
+            if (!engine.usesTls()) {
+                // The client has withheld its password, and would do so again.
+                engine.routes().loginRefused(endpoint, engine.nanoTime());
+            }
         } else {
             Advice error = Advice.of(Objects.requireNonNullElse(e.getMessage(), ""));
             fail(ErrorCode.UNREACHABLE, cause(error, e.getClass().getSimpleName()));

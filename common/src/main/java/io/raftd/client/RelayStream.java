@@ -1,7 +1,5 @@
 package io.raftd.client;
 
-import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -10,10 +8,12 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
+import io.raftd.tls.HostNames;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 
 /**
@@ -32,17 +32,21 @@ final class RelayStream implements ByteStream {
     }
 
     private final ByteStream relay;
+    private final ClientEngine engine;
+    private final Endpoint target;
     private final ByteBuffer hello;
     private final ByteBuffer answer = ByteBuffer.allocate(FrameLimits.MAX_FIRST_FRAME);
     private boolean connected;
     private boolean accepted;
 
-    /** The relay gets the login of the client's own HELLO, {@code own}. */
-    RelayStream(ByteStream relay, Hello own, ByteString cluster, Endpoint target) {
+    /** The relay gets the login of the client's own HELLO. */
+    RelayStream(ByteStream relay, ClientEngine engine, Endpoint target) {
         this.relay = relay;
-        Hello request = own.toBuilder()
+        this.engine = engine;
+        this.target = target;
+        Hello request = engine.hello.toBuilder()
                 .setPurpose(Hello.Purpose.RELAY)
-                .setCluster(cluster)
+                .setCluster(engine.routes().cluster())
                 .setRelayTo(target.toString())
                 .build();
         hello = ByteBuffer.wrap(Frame.encode(FrameKind.HELLO, 0, request, Frame.EMPTY));
@@ -52,6 +56,7 @@ final class RelayStream implements ByteStream {
     public boolean connect() throws IOException {
         connected = connected || relay.connect();
         if (connected && !accepted) {
+            engine.checkHello(relay);
             relay.write(hello);
             accepted = readAnswer();
         }
@@ -72,6 +77,16 @@ final class RelayStream implements ByteStream {
         throw refused.getCode() == ErrorCode.UNREACHABLE.number()
                 ? new TargetUnreachable(refused.getMessage())
                 : new IOException(WireAdvice.of(refused).summary());
+    }
+
+    /** The relay resolves the target's name, so only a name that cannot lead elsewhere counts. */
+    @Override
+    public boolean isLoopback() {
+        InetAddress address = HostNames.ipAddress(target.host());
+        return relay.isLoopback()
+                && (address == null
+                        ? target.host().equalsIgnoreCase("localhost")
+                        : address.isLoopbackAddress());
     }
 
     @Override

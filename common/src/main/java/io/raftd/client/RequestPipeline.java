@@ -171,7 +171,14 @@ final class RequestPipeline {
                         ClientOptions.timeoutAtNode(call.driver.deadline(call.deadline) - now))
                 .build();
         call.driver.sent(to.endpoint, now);
-        if (to.accepts(request, call.body)) {
+        if (!request.getAuthChange().getPassword().isEmpty() && !to.mayCarryPassword()) {
+            refuse(
+                    call,
+                    to,
+                    ErrorCode.DENIED,
+                    ClientEngine.plainPassword().advice().within(to.endpoint.toString()),
+                    now);
+        } else if (to.accepts(request, call.body)) {
             long endOffset = to.send(FrameKind.REQUEST, call.id, request, call.body);
             call.attempts.add(new Attempt(to, endOffset, now));
             call.sent = true;
@@ -182,11 +189,15 @@ final class RequestPipeline {
                             "the transaction is larger than " + limit,
                             "split it, or restart the nodes with a larger --max-request")
                     : Advice.of("key and value are larger than " + limit);
-            Response tooLarge = WireAdvice.response(why)
-                    .setCode(ErrorCode.TOO_LARGE.number())
-                    .build();
-            call.driver.answered(to.endpoint, tooLarge, Frame.EMPTY, now);
+            refuse(call, to, ErrorCode.TOO_LARGE, why, now);
         }
+    }
+
+    /** Answers in the node's place a request that cannot be sent to it. */
+    private static void refuse(
+            PendingCall call, NodeConnection to, ErrorCode code, Advice why, long now) {
+        Response refusal = WireAdvice.response(why).setCode(code.number()).build();
+        call.driver.answered(to.endpoint, refusal, Frame.EMPTY, now);
     }
 
     private void finish(PendingCall call) {

@@ -436,6 +436,8 @@ final class RetryingRequest implements RequestDriver {
                 return;
             }
             barred = only != null && isBarred(only) ? only : barred;
+        } else if (namedLeader != null && namedLeader.refusesLogin(start)) {
+            barred = namedLeader;
         }
         if (barred != null && !isWaiting()) {
             endFor(barred);

@@ -98,8 +98,7 @@ final class RoutedStream implements ByteStream {
             if (relay != null) {
                 ByteStream carrier =
                         engine.secure(engine.socket(relay.reachedAt, connection), relay.endpoint);
-                relayed = new RelayStream(
-                        carrier, engine.hello, engine.routes().cluster(), peer.endpoint);
+                relayed = new RelayStream(carrier, engine, peer.endpoint);
             }
         }
         try {
@@ -146,6 +145,11 @@ final class RoutedStream implements ByteStream {
         return theirs.equalsIgnoreCase(own)
                 ? directFailure
                 : new IOException(theirs + " (tried from " + name + ")");
+    }
+
+    @Override
+    public boolean isLoopback() {
+        return requireNonNull(chosen).isLoopback();
     }
 
     @Override

@@ -42,6 +42,7 @@ final class TcpStream implements ByteStream {
     private volatile @Nullable Queue<InetAddress> untried;
 
     private @Nullable SocketChannel channel;
+    private boolean loopback;
 
     private TcpStream(Endpoint endpoint, Selector selector, Object attachment) {
         this.endpoint = endpoint;
@@ -113,6 +114,8 @@ final class TcpStream implements ByteStream {
     private boolean connectToNext(Queue<InetAddress> resolved) throws IOException {
         if (channel == null) {
             InetAddress address = resolved.remove();
+            // A connection to the wildcard address goes to this machine too.
+            loopback = address.isLoopbackAddress() || address.isAnyLocalAddress();
             channel = SocketChannel.open();
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -122,6 +125,11 @@ final class TcpStream implements ByteStream {
         channel.register(
                 selector, connected ? SelectionKey.OP_READ : SelectionKey.OP_CONNECT, attachment);
         return connected;
+    }
+
+    @Override
+    public boolean isLoopback() {
+        return loopback;
     }
 
     @Override

@@ -5,20 +5,33 @@ import io.raftd.text.TypedText;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A host name or IP address with a TCP port. The text form is {@code host:port}, or
  * {@code [::1]:port} for IPv6.
+ *
+ * @param https whether the address was typed with {@code https://}, which demands TLS. That is no
+ *     part of the address's identity or of its text form.
  */
-public record Endpoint(String host, int port) {
+public record Endpoint(String host, int port, boolean https) {
     private static final String NAME_CHARACTERS =
             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-_";
     private static final String IPV6_CHARACTERS = "abcdefABCDEF:.%";
     private static final String EXAMPLE = "HOST:PORT, such as 127.0.0.1:7001";
 
+    public Endpoint(String host, int port) {
+        this(host, port, false);
+    }
+
+    /** Returns whether any address in a text, such as a list of members, demands TLS. */
+    public static boolean mentionsHttps(String text) {
+        return text.toLowerCase(Locale.ROOT).contains("https://");
+    }
+
     /**
      * Parses one endpoint as a person may type it. Ignores surrounding blanks, a leading
-     * {@code http://} or {@code https://}, and a trailing slash or comma.
+     * {@code http://}, and a trailing slash or comma.
      *
      * @throws InvalidInputException if the text is not a valid endpoint
      */
@@ -39,7 +52,7 @@ public record Endpoint(String host, int port) {
         if (hasPath || (scheme >= 0 && !isHttp(address.substring(0, scheme)))) {
             throw bad(text, "is a URL, not HOST:PORT", endpoint.toString());
         }
-        return endpoint;
+        return new Endpoint(endpoint.host, endpoint.port, mentionsHttps(address));
     }
 
     private static boolean isHttp(String scheme) {
@@ -113,8 +126,11 @@ public record Endpoint(String host, int port) {
                 throw bad(text, "has an empty item instead of HOST:PORT", EXAMPLE);
             }
             Endpoint endpoint = parse(item);
-            if (!endpoints.contains(endpoint)) {
+            int known = endpoints.indexOf(endpoint);
+            if (known < 0) {
                 endpoints.add(endpoint);
+            } else if (endpoint.https) {
+                endpoints.set(known, endpoint);
             }
         }
         return List.copyOf(endpoints);
@@ -143,6 +159,11 @@ public record Endpoint(String host, int port) {
     @Override
     public String toString() {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
+    }
+
+    /** Returns the text form, with {@code https://} if the address demands TLS. */
+    public String withScheme() {
+        return https ? "https://" + this : toString();
     }
 
     /** Written by hand, because a record's generated equals adds tens of ms to CLI start-up. */

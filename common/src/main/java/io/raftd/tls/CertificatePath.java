@@ -5,16 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates that lead from a leaf to a trusted CA. Their signatures and dates are verified.
+ * The certificates that lead from a leaf to a trusted CA. Their signatures, dates and constraints
+ * are verified.
  *
  * @param certificates the leaf first, and the trusted CA last
- * @param violation how the path breaks a CA's own constraints, or null if it does not
  */
-public record CertificatePath(
-        List<X509Certificate> certificates, @Nullable String violation) {
+public record CertificatePath(List<X509Certificate> certificates) {
     private static final Duration LONGEST_WARNING = Duration.ofDays(30);
 
     /** cert-manager and step-ca renew when a third of the lifetime is left, so warn later. */
@@ -44,13 +42,5 @@ public record CertificatePath(
         Duration share = Duration.between(Certificates.validFrom(certificate), until)
                 .dividedBy(LIFETIME_PER_WARNING);
         return until.minus(Collections.min(List.of(share, LONGEST_WARNING)));
-    }
-
-    /** Returns this path, or throws if it breaks a CA's constraints. */
-    public CertificatePath withinConstraints() throws TlsException {
-        if (violation != null) {
-            throw new TlsException(violation, "get a certificate that its CA is allowed to issue");
-        }
-        return this;
     }
 }

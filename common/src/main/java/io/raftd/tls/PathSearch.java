@@ -42,26 +42,18 @@ final class PathSearch {
         this.now = now;
     }
 
-    /**
-     * Returns a path within the CAs' constraints if there is one, or else a path that breaks them,
-     * or else null.
-     */
+    /** Returns a path within the CAs' constraints, or null if there is none. */
     @Nullable
     CertificatePath find(List<X509Certificate> authorities) throws GeneralSecurityException {
-        CertificatePath best = null;
         for (X509Certificate authority : authorities) {
             if (Certificates.isValidAt(authority, now) && isNamedAsIssuer(authority)) {
-                CertificatePath path = build(
-                        authority,
-                        permittedBy(authority),
-                        CaConstraints.maxIntermediates(authority));
-                if (path != null && path.violation() == null) {
+                CertificatePath path = build(authority);
+                if (path != null) {
                     return path;
                 }
-                best = best != null ? best : build(authority, chain, chain.size());
             }
         }
-        return best;
+        return null;
     }
 
     private boolean isNamedAsIssuer(X509Certificate authority) {
@@ -78,17 +70,16 @@ final class PathSearch {
                 .toList();
     }
 
-    private @Nullable CertificatePath build(
-            X509Certificate authority, List<X509Certificate> candidates, int maxIntermediates)
+    private @Nullable CertificatePath build(X509Certificate authority)
             throws GeneralSecurityException {
         X509CertSelector target = new X509CertSelector();
         target.setCertificate(leaf);
         TrustAnchor anchor = new TrustAnchor(
                 authority.getSubjectX500Principal(), authority.getPublicKey(), null);
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(Set.of(anchor), target);
-        parameters.addCertStore(
-                CertStore.getInstance("Collection", new CollectionCertStoreParameters(candidates)));
-        parameters.setMaxPathLength(maxIntermediates);
+        parameters.addCertStore(CertStore.getInstance(
+                "Collection", new CollectionCertStoreParameters(permittedBy(authority))));
+        parameters.setMaxPathLength(CaConstraints.maxIntermediates(authority));
         parameters.setRevocationEnabled(false);
         parameters.setDate(Date.from(now));
         parameters.addCertPathChecker(new StepLimit());
@@ -105,7 +96,7 @@ final class PathSearch {
             return null;
         }
         path.add(authority);
-        return new CertificatePath(path, CaConstraints.violation(path, side));
+        return CaConstraints.violation(path, side) == null ? new CertificatePath(path) : null;
     }
 
     /** Refuses every further certificate once the search has taken too many steps. */

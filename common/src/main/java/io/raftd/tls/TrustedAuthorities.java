@@ -58,30 +58,26 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
     }
 
     /**
-     * Verifies the signatures, dates and purpose of a chain, and returns its path to a trusted CA.
+     * Verifies the signatures, dates and purpose of a chain, and the constraints of its CAs.
+     * Returns its path to a trusted CA.
      *
      * <p>The chain is first validated in the presented order, which is quick and explains a
-     * failure. If that gives no flawless path, the JDK searches for one. A path that breaks a CA's
-     * constraints is returned only if it is the presented one, because running clusters may rely on
-     * it. {@link CertificatePath#withinConstraints} refuses that too.
+     * failure. If that fails, the JDK searches for another path.
      *
      * @param chain the presented certificates, leaf first; not empty
      */
     public CertificatePath verify(List<X509Certificate> chain, Side side, Instant now)
             throws TlsException {
         checkLeaf(chain.get(0), side, now);
-        CertificatePath presented;
         try {
-            presented = validateInOrder(chain, side, now);
+            return validateInOrder(chain, side, now);
         } catch (TlsException invalid) {
             CertificatePath found = search(chain, side, now);
             if (found == null) {
                 throw invalid;
             }
-            return found.withinConstraints();
+            return found;
         }
-        CertificatePath other = presented.violation() == null ? null : search(chain, side, now);
-        return other != null && other.violation() == null ? other : presented;
     }
 
     /** Checks the dates and the purpose of a certificate, but not who has signed it. */
@@ -131,7 +127,11 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
                     new CertPathValidatorException("Java cannot check its chain: " + e));
         }
         checkDates(path.get(length), now);
-        return new CertificatePath(path, CaConstraints.violation(path, side));
+        String violation = CaConstraints.violation(path, side);
+        if (violation != null) {
+            throw new TlsException(violation, "get a certificate that its CA is allowed to issue");
+        }
+        return new CertificatePath(path);
     }
 
     private TlsException invalid(X509Certificate leaf, GeneralSecurityException cause) {

@@ -1,14 +1,19 @@
 package io.raftd.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.protocol.wire.Welcome;
 import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,5 +74,74 @@ class LoginTest {
         assertThat(options(new Endpoint("n1", 1)).toString())
                 .contains("app")
                 .doesNotContain("s3cret");
+    }
+
+    /** A connection that claims to leave the machine. */
+    private record Far(ByteStream tcp) implements ByteStream {
+        @Override
+        public boolean connect() throws IOException {
+            return tcp.connect();
+        }
+
+        @Override
+        public int read(ByteBuffer to) throws IOException {
+            return tcp.read(to);
+        }
+
+        @Override
+        public int write(ByteBuffer from) throws IOException {
+            return tcp.write(from);
+        }
+
+        @Override
+        public void close() throws IOException {
+            tcp.close();
+        }
+    }
+
+    private static Outcome call(ClientOptions options, ScriptedNode far, Request.Builder request) {
+        Network network = new SocketNetwork((endpoint, selector, attachment) -> {
+            ByteStream tcp = TcpStream.FACTORY.create(endpoint, selector, attachment);
+            return endpoint.equals(far.endpoint()) ? new Far(tcp) : tcp;
+        });
+        try (ClusterClient client =
+                new ClusterClient(options, null, new ClusterMemory(), network)) {
+            return client.call(request.build(), ByteString.EMPTY, Duration.ofSeconds(20));
+        }
+    }
+
+    @Test
+    void passwordLeavesTheMachineWithoutTlsOnlyOnRequest() throws IOException {
+        Request.Builder put = Request.newBuilder().setPut(Put.newBuilder().setKey(KEY));
+        Request.Builder passwd =
+                Request.newBuilder().setAuthChange(AuthChange.newBuilder().setPassword("new"));
+        try (ScriptedNode leader = new ScriptedNode("n1");
+                ScriptedNode near = new ScriptedNode("n2")) {
+            Welcome.Builder welcome = Welcome.newBuilder()
+                    .setCluster(ByteString.copyFromUtf8("the cluster's id"))
+                    .setLeader(leader.info())
+                    .addMembers(leader.info())
+                    .addMembers(near.info());
+            leader.welcome(welcome);
+            near.welcome(welcome).script((request, body, exchange) -> exchange.notLeader(leader));
+            ClientOptions redirected = options(near.endpoint());
+
+            assertThat(call(options(leader.endpoint()), leader, put).code())
+                    .isEqualTo(ErrorCode.DENIED);
+            Outcome refused = call(redirected, leader, put);
+            assertThat(refused.code()).as(refused.message()).isEqualTo(ErrorCode.DENIED);
+            assertThat(leader.greetings()).isZero();
+            assertThat(call(redirected.withLogin(null), leader, passwd).message())
+                    .contains("the password was not sent");
+
+            assertThat(call(redirected.withPlainPasswords(), leader, passwd).ok())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void httpsDemandsTls() {
+        assertThatThrownBy(() -> new ClusterClient(ClientOptions.of("https://127.0.0.1:1")))
+                .hasMessageContaining("demands TLS");
     }
 }

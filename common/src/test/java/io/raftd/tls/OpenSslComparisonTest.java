@@ -91,8 +91,7 @@ class OpenSslComparisonTest {
     private static Verdict raftd(RandomChain chain) {
         try {
             new TrustedAuthorities(chain.trusted, "ca.crt")
-                    .verify(chain.presented, chain.side, Instant.now())
-                    .withinConstraints();
+                    .verify(chain.presented, chain.side, Instant.now());
             return new Verdict(true, "OK");
         } catch (TlsException e) {
             return new Verdict(false, String.valueOf(e.getMessage()));

@@ -10,7 +10,9 @@ final class AuthDisableCommand extends ChangeVerb {
     void declare(Syntax syntax) {
         syntax.about(
                 "Stop asking for passwords",
-                "The users and roles stay, and certificates keep their roles.");
+                "The users and roles stay, and certificates keep their roles. A node with TLS"
+                        + " that other machines can reach then refuses clients without a"
+                        + " certificate, unless it has --insecure.");
         syntax.examples("raftctl auth disable --user root");
     }
 
@@ -21,7 +23,8 @@ final class AuthDisableCommand extends ChangeVerb {
                                 "turn authentication off",
                                 "Authentication is off",
                                 change(Action.DISABLE))
-                        .losing("Every client that needs no certificate can then do everything.")
+                        .losing("Clients without a certificate are then refused, but"
+                                + " can do everything on loopback or with --insecure.")
                 : Plan.NOTHING;
     }
 }

@@ -27,6 +27,10 @@ final class KeyArguments {
                 .takes(String.class, typed -> end = typed);
         syntax.option("--prefix").about("all keys that start with KEY").flag(on -> prefix = on);
         syntax.option("--from-key").about("KEY and all keys after it").flag(on -> fromKey = on);
+        // The rule for all verbs reads this option.
+        syntax.option("--force")
+                .about("allow an empty KEY as a prefix, or as the start of a range")
+                .flag(on -> {});
     }
 
     KeyRange range() {
@@ -42,7 +46,8 @@ final class KeyArguments {
         }
         if (end == null) {
             if (typed.length == 0) {
-                throw Failure.usage("the key is empty").withNext("for all keys, add --prefix");
+                throw Failure.usage("the key is empty")
+                        .withNext("for all keys, add --prefix --force");
             }
             return KeyRange.of(typed);
         }

@@ -196,13 +196,13 @@ public final class RestoreSteps {
         boolean locksOut = step.getAccounts().getEnabled();
         boolean mayBeCommitted = false;
         while (true) {
-            Outcome outcome = client.call(commit, ByteString.EMPTY, deadline.requestTimeout());
-            if (outcome.ok()) {
-                return outcome.response().getWritten().getRevision();
-            }
-            mayBeCommitted |= outcome.code() == ErrorCode.UNKNOWN_OUTCOME
-                    || locksOut && outcome.code() == ErrorCode.DENIED;
             try {
+                Outcome outcome = client.call(commit, ByteString.EMPTY, deadline.requestTimeout());
+                if (outcome.ok()) {
+                    return outcome.response().getWritten().getRevision();
+                }
+                mayBeCommitted |= outcome.code() == ErrorCode.UNKNOWN_OUTCOME
+                        || locksOut && outcome.code() == ErrorCode.DENIED;
                 retryOrFail(outcome);
             } catch (Failure e) {
                 throw mayBeCommitted ? advice.apply(unknown(e)) : abort(e);

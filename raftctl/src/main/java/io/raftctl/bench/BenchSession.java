@@ -38,6 +38,7 @@ final class BenchSession {
         syntax.option("--keep")
                 .about("leave the written keys in the cluster (default: delete them)")
                 .flag(on -> keep = on);
+        globals.get().fence().describe(syntax);
     }
 
     /**
@@ -64,6 +65,7 @@ final class BenchSession {
         try (ClusterClient client = client()) {
             Failure.check(client.barrier());
             cluster = client.cluster();
+            globals.get().fence().check(client);
             StoredKeys stored = new StoredKeys(client, keys);
             stored.checkUnused(emptyValues);
             stored.checkOneCluster();

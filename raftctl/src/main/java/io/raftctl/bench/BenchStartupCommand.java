@@ -59,12 +59,12 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         LoadOptions.check("--trials", trials, 1, MAX_TRIALS);
-        List<String> get = get();
-        session.run(1, () -> measure(get));
+        session.run(1, this::measure);
         return 0;
     }
 
-    private void measure(List<String> get) {
+    private void measure() {
+        List<String> get = get();
         session.newRun(1, ValueGenerator.HEADER).fill(1, ValueGenerator.HEADER);
         List<String> baseline = baseline();
         List<Long> gets = new ArrayList<>();

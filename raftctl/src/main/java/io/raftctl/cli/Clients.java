@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Creates clients with the addresses, credentials and timeouts of a command line. */
+/** Creates clients with the addresses, credentials, timeouts and fence of a command line. */
 public final class Clients {
     private final Globals globals;
     private final ConnectionOptions connection;
@@ -60,7 +60,7 @@ public final class Clients {
      * Creates a client with this timeout, for a verb whose {@code --timeout} limits something else.
      */
     public ClusterClient within(Duration limit) {
-        return watchedClient(reach(connection.endpoints(), limit), connection.memory());
+        return watchedClient(reach(connection.target(), limit), connection.memory());
     }
 
     /** Creates a client that contacts these addresses instead of the user's endpoints. */
@@ -84,22 +84,30 @@ public final class Clients {
      * Returns the endpoints and timeouts for a client. The timeout defaults to {@code fallback}.
      */
     public ClientOptions reach(Duration fallback) {
-        return reach(connection.endpoints(), globals.timeout(fallback));
+        return reach(connection.target(), globals.timeout(fallback));
     }
 
     /** Returns the options for a client of these addresses, with the certificate and the login. */
     public ClientOptions reach(List<Endpoint> addresses, Duration timeout) {
+        TlsOptions tls = connection.tls();
+        for (Endpoint address : addresses) {
+            if (address.https()) {
+                tls.requireFor(address.withScheme());
+            }
+        }
         return new ClientOptions(
                 addresses,
                 timeout,
                 connection.dialTimeout(),
-                connection.tls().credentials(),
-                connection.login().get());
+                tls.credentials(),
+                connection.login().get(),
+                tls.isOff());
     }
 
     private ClusterClient watchedClient(ClientOptions options, ClusterMemory known) {
         ClusterClient client = globals.machine().connect(options, connection.cluster(), known);
         interruptNotice.watch(client, globals);
+        globals.fence().guard(client);
         return client;
     }
 }

@@ -27,6 +27,7 @@ public final class ConnectionOptions {
     private @Nullable String endpoints;
     private @Nullable UUID cluster;
     private @Nullable Duration dialTimeout;
+    private boolean refusesEmptyTargets;
 
     /** Shared by all commands of a shell session. */
     private ClusterMemory memory = ClusterMemory.strict();
@@ -92,6 +93,38 @@ public final class ConnectionOptions {
     public List<Endpoint> endpoints() {
         ClusterContext source = endpointsSource();
         return source == null ? addresses() : source.addresses();
+    }
+
+    /** Makes {@link #target} strict, because the verb changes something. */
+    void refuseEmptyTargets() {
+        refusesEmptyTargets = true;
+    }
+
+    /**
+     * Returns the endpoints of the cluster to work on. An empty variable is usually a script's
+     * mistake, so a change does not go to the cluster that would apply without that variable.
+     */
+    List<Endpoint> target() {
+        if (refusesEmptyTargets) {
+            boolean typed = hasEndpoints() || contexts.isExplicit();
+            checkNotEmpty("RAFTCTL_ENDPOINTS", typed);
+            checkNotEmpty("RAFTCTL_CONTEXT", hasAddresses() || contexts.isChosenByOption());
+            checkNotEmpty("RAFTCTL_CLUSTER", hasCluster());
+            ClusterContext source = endpointsSource();
+            boolean named = source != null && source.name() != null;
+            checkNotEmpty(
+                    "RAFTCTL_CONFIG", !named && (hasAddresses() || contexts.isChosenByOption()));
+            checkNotEmpty("RAFTCTL_NODE_FILES", typed || hasAddresses() || named);
+        }
+        return endpoints();
+    }
+
+    private void checkNotEmpty(String variable, boolean overridden) {
+        if (!overridden && "".equals(console.environment().get(variable))) {
+            throw Failure.usage(variable + " is set, but empty")
+                    .unchanged()
+                    .withNext("give it a value, or run: unset " + variable);
+        }
     }
 
     /**

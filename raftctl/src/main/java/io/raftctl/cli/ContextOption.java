@@ -85,6 +85,11 @@ public final class ContextOption implements Consumer<String> {
         return name != null && !name.equals(ContextFile.NONE) || given != null;
     }
 
+    /** Works like {@link #isExplicit}, but {@code --context none} counts too. */
+    boolean isChosenByOption() {
+        return name != null || given != null;
+    }
+
     /** Returns the words of the option, or none if the user did not type it. */
     public List<String> typedWords() {
         return name == null ? List.of() : List.of("--context", name);

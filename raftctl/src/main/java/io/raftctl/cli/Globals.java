@@ -35,6 +35,7 @@ public final class Globals {
     private final Invocation invocation;
     private final ConnectionOptions connection;
     private final Confirmation confirmation;
+    private final LockFence fence;
     private InterruptNotice interruptNotice = new InterruptNotice();
     private @Nullable OutputFormat format;
     private @Nullable Duration timeout;
@@ -55,6 +56,7 @@ public final class Globals {
         variables = new Variables(console);
         connection = new ConnectionOptions(console, invocation);
         confirmation = new Confirmation(console, connection);
+        fence = new LockFence(console.environment());
     }
 
     void describe(Syntax syntax) {
@@ -144,6 +146,10 @@ public final class Globals {
 
     public Clients clients() {
         return new Clients(this, interruptNotice);
+    }
+
+    public LockFence fence() {
+        return fence;
     }
 
     public Confirmation confirmation() {

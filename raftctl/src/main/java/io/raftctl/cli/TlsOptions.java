@@ -158,6 +158,30 @@ public final class TlsOptions {
         return plain ? null : TlsFiles.of(chosen, ca, certificate, key);
     }
 
+    /**
+     * Returns whether the user has asked for connections without TLS, and not just left TLS out. On
+     * a node, its own setting {@code insecure} asks for them too.
+     */
+    public boolean isOff() {
+        if (directory != null) {
+            return OFF.equalsIgnoreCase(directory);
+        }
+        ClusterContext context = source();
+        if (context == null) {
+            return OFF.equalsIgnoreCase(variable());
+        }
+        return context.plainIsMeant() || context.name() == null && OFF.equalsIgnoreCase(variable());
+    }
+
+    /** Fails unless TLS is on, which an address with {@code https://} demands. */
+    public void requireFor(String address) {
+        if (files() == null) {
+            throw Failure.usage("'" + address + "' demands TLS, but "
+                            + (isOff() ? "TLS is off" : "no CA is given"))
+                    .withNext("add --tls DIR or --cacert FILE, or leave out https://");
+        }
+    }
+
     private boolean isTyped() {
         return isOnCommandLine() || connection.contexts().isExplicit();
     }
@@ -182,7 +206,9 @@ public final class TlsOptions {
         TlsFiles files = files();
         Path parent = files == null ? null : files.ca().getParent();
         if (files == null) {
-            variables.put("RAFTCTL_TLS", OFF);
+            if (isOff()) {
+                variables.put("RAFTCTL_TLS", OFF);
+            }
         } else if (parent != null && files.equals(TlsFiles.in(parent))) {
             export(variables, "RAFTCTL_TLS", parent);
         } else {

@@ -6,6 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
 import java.util.LinkedHashMap;
@@ -97,7 +98,9 @@ final class ContextAddCommand extends Verb implements Callable<Integer> {
                     .withNext("give it to each command instead, or set RAFTCTL_CLUSTER");
         }
         Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("endpoints", connection.endpoints());
+        settings.put(
+                "endpoints",
+                connection.endpoints().stream().map(Endpoint::withScheme).toList());
         settings.putAll(connection.tls().asSettings());
         settings.putAll(connection.login().asSettings());
         if (production) {

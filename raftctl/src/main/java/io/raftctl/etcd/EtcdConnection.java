@@ -96,10 +96,23 @@ final class EtcdConnection implements AutoCloseable {
             client = GrpcClient.connect(endpoint, options.tls(), options.timeout());
             client.limitResponses(MAX_RESPONSE_BYTES);
             if (login != null) {
+                checkMayCarryPassword(client, endpoint);
                 logIn(client, login);
             }
         }
         return client;
+    }
+
+    private void checkMayCarryPassword(GrpcClient member, Endpoint endpoint) {
+        if (options.tls() == null && !options.plainPasswords() && !member.isLoopback()) {
+            close();
+            throw new Failure(
+                            ErrorCode.DENIED,
+                            "the password was not sent to etcd at " + endpoint
+                                    + ", because the connection has no TLS")
+                    .withNext(
+                            "add --cacert FILE, or on a trusted network write http://" + endpoint);
+        }
     }
 
     private void logIn(GrpcClient member, AuthenticateRequest request)

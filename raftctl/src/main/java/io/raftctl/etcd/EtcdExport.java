@@ -22,8 +22,11 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
     /** Leaves room for the writes that raftd takes while the operator raises etcd's revision. */
     private static final long SPARE_REVISIONS = 1_000_000;
 
-    /** Exports. With {@code allLeases}, that includes the leases without a key in the range. */
-    ExportReport run(boolean allLeases, boolean dryRun) {
+    /**
+     * Exports. With {@code allLeases}, that includes the leases without a key in the range. With
+     * {@code force}, keys that are behind passwords may become open.
+     */
+    ExportReport run(boolean allLeases, boolean force, boolean dryRun) {
         EtcdSource before = target.contents();
         if (before.clusterId() == source.clusterId()) {
             throw Failure.usage("--endpoints names raftd itself")
@@ -37,6 +40,15 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         boolean compacted = true;
         if (!dryRun) {
             checkNotNew(comparison);
+            if (unprotected && !force && !comparison.isComplete()) {
+                throw new Failure(
+                                ErrorCode.REFUSED,
+                                "raftd's keys are behind passwords, but etcd has none")
+                        .unchanged()
+                        .withNext(
+                                Step.of("add the users to etcd, and then: etcdctl auth enable"),
+                                Step.note("or add --force to export the keys without passwords"));
+            }
             confirm(comparison);
             try {
                 comparison = copy(leases);

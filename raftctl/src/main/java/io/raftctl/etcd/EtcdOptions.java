@@ -8,6 +8,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Step;
+import io.raftd.text.TypedText;
 import io.raftd.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,27 +78,29 @@ final class EtcdOptions {
     }
 
     EtcdConnection connect(Globals globals) {
-        return new EtcdConnection(
-                reach(globals.timeout(TIMEOUT), globals.connection().dialTimeout()),
-                login(globals.console().environment()));
+        return new EtcdConnection(reach(globals), login(globals.console().environment()));
     }
 
-    private ClientOptions reach(Duration timeout, Duration dialTimeout) {
+    private ClientOptions reach(Globals globals) {
         if (endpoints == null) {
             throw Failure.usage("etcd's address is missing")
                     .withNext(Step.run(verb, "etcd", "--endpoints", "HOST:2379"));
         }
-        if (ca == null
-                && (key != null || endpoints.toLowerCase(Locale.ROOT).contains("https://"))) {
+        if (ca == null && (key != null || Endpoint.mentionsHttps(endpoints))) {
             throw Failure.usage("a TLS connection to etcd needs etcd's CA")
                     .withNext("add --cacert FILE");
         }
         TlsFiles files = TlsFiles.of(null, ca, certificate, key);
         return new ClientOptions(
                 Endpoint.parseList(endpoints),
-                timeout,
-                dialTimeout,
-                files == null ? null : TlsOptions.load(files));
+                globals.timeout(TIMEOUT),
+                globals.connection().dialTimeout(),
+                files == null ? null : TlsOptions.load(files),
+                null,
+                globals.connection().tls().isOff()
+                        || TypedText.items(endpoints).stream()
+                                .allMatch(item ->
+                                        item.toLowerCase(Locale.ROOT).startsWith("http://")));
     }
 
     /** Returns the request that logs the user in, or null if no user was given. */

@@ -211,8 +211,8 @@ final class EtcdSnapshot implements KeySource {
     }
 
     @Override
-    public long latestRevision() {
-        return revision;
+    public KeySource latest() {
+        return this;
     }
 
     @Override

@@ -55,8 +55,8 @@ final class EtcdSource implements KeySource {
     }
 
     @Override
-    public long latestRevision() {
-        return countKeys(etcd, range).getHeader().getRevision();
+    public KeySource latest() {
+        return new EtcdSource(etcd, range);
     }
 
     @Override

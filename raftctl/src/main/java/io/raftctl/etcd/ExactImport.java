@@ -59,7 +59,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
                 dryRun,
                 dryRun ? 0 : source.count(),
                 source.revision(),
-                LatestRevision.ofEtcd(origin, source.revision()),
+                LatestRevision.ofEtcd(origin, source),
                 dryRun ? comparison : comparison.afterReplacing(),
                 new ImportReport.Method(true, revision, leases.size(), accounts, notes));
     }

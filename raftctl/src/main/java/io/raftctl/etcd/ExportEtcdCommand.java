@@ -17,6 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
     private final EtcdOptions options = new EtcdOptions("export");
     private String prefix = "";
+    private boolean force;
     private boolean dryRun;
 
     @Override
@@ -27,12 +28,17 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         + " confirmation before it overwrites or deletes. Refuses an etcd whose"
                         + " revision is lower than raftd's, and says how to raise it. Stop the"
                         + " writes to raftd first. --endpoints, --cacert, --cert, --key and --user"
-                        + " refer to etcd. --from, --tls and --context refer to raftd.");
+                        + " refer to etcd. --from, --tls and --context refer to raftd.",
+                "Exit code 11: raftd has changed meanwhile, or the export has stopped partway.");
         syntax.option("--prefix")
                 .label("PREFIX")
                 .about("copy and delete only the keys with this prefix")
                 .takes(String.class, text -> prefix = text);
+        syntax.option("--force")
+                .about("export keys that are behind passwords to an etcd without any")
+                .flag(on -> force = on);
         SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl export etcd --endpoints 127.0.0.1:2379 --dry-run",
                 "raftctl export etcd --endpoints etcd1:2379 --cacert ca.pem --from node1:7001");
@@ -49,11 +55,15 @@ final class ExportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
         try (EtcdConnection etcd = options.connect(globals);
                 ClusterClient client = globals.clients().create(EtcdOptions.TIMEOUT)) {
-            ExportTarget target = new ExportTarget(etcd, range);
+            ExportTarget target =
+                    new ExportTarget(etcd, range, () -> globals.fence().check(client));
             ExportReport report = new EtcdExport(globals, new RaftdSource(client, range), target)
-                    .run(prefix.isEmpty(), dryRun);
+                    .run(prefix.isEmpty(), force, dryRun);
             globals.output().print(report);
             report.notes().forEach(globals::warn);
+            if (!dryRun) {
+                report.latest().checkComplete();
+            }
             return 0;
         } catch (Failure e) {
             throw e.checking("that --from names raftd's nodes");

@@ -63,7 +63,9 @@ record ExportReport(
                     + " authentication off");
             notes.add("  next: add the users and roles with etcdctl, then: etcdctl auth enable");
         }
-        notes.addAll(latest.warnings());
+        if (dryRun) {
+            notes.addAll(latest.warnings());
+        }
         return notes;
     }
 

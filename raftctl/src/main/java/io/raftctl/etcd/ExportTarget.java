@@ -35,6 +35,7 @@ final class ExportTarget {
 
     private final EtcdConnection etcd;
     private final KeyRange range;
+    private final Runnable beforeWriting;
     private final long startNanos = System.nanoTime();
     private final Queue<Renewal> renewals =
             new PriorityQueue<>(Comparator.comparingLong(Renewal::dueMs));
@@ -45,7 +46,9 @@ final class ExportTarget {
 
     private record Renewal(long lease, long dueMs) {}
 
-    ExportTarget(EtcdConnection etcd, KeyRange range) {
+    /** {@code beforeWriting} may throw to stop the export. */
+    ExportTarget(EtcdConnection etcd, KeyRange range, Runnable beforeWriting) {
+        this.beforeWriting = beforeWriting;
         this.etcd = etcd;
         this.range = range;
     }
@@ -140,6 +143,7 @@ final class ExportTarget {
         if (batch.getSuccessCount() == 0) {
             return;
         }
+        beforeWriting.run();
         try {
             etcd.call("KV/Txn", batch.build(), TxnResponse.parser());
         } catch (GrpcException e) {

@@ -34,6 +34,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     private @Nullable Path file;
     private String prefix = "";
     private boolean merge;
+    private boolean force;
     private boolean dryRun;
 
     @Override
@@ -48,7 +49,9 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         + " --cert, --key and --user refer to etcd. --to, --tls and --context"
                         + " refer to raftd.",
                 "Exit code 6: a merge would keep keys or users of an earlier import that etcd no"
-                        + " longer has. --merge accepts that.");
+                        + " longer has. --merge accepts that.",
+                "Exit code 11: the copy is made, but etcd has changed meanwhile, as it does"
+                        + " in a rehearsal, or no longer answers.");
         syntax.option("--file")
                 .label("FILE")
                 .about("read a backup of etcd, or its member/snap/db; - is stdin")
@@ -60,7 +63,11 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         syntax.option("--merge")
                 .about("always merge, and keep all that only raftd has")
                 .flag(on -> merge = on);
+        syntax.option("--force")
+                .about("merge keys that are behind passwords into a cluster without any")
+                .flag(on -> force = on);
         SharedOptions.dryRun(syntax).about("only compare both sides").flag(on -> dryRun = on);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run",
                 "raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001",
@@ -81,6 +88,9 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                 report.whyUnchanged().forEach(globals()::say);
             }
             report.notes().forEach(globals()::warn);
+            if (!dryRun) {
+                report.latest().checkComplete();
+            }
             return 0;
         } catch (Failure e) {
             throw e.checking("that --to names raftd's nodes");
@@ -175,7 +185,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     }
 
     private ImportReport merge(KeySource source, ImportTarget target, String reason) {
-        return new MergingImport(globals(), source, target, reason).run(dryRun);
+        return new MergingImport(globals(), source, target, reason, force).run(dryRun);
     }
 
     private KeyRange range() {

@@ -71,7 +71,9 @@ record ImportReport(
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }
         notes.addAll(method.notes);
-        notes.addAll(latest.warnings());
+        if (dryRun) {
+            notes.addAll(latest.warnings());
+        }
         return notes;
     }
 

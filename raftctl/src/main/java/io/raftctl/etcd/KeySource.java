@@ -7,8 +7,8 @@ import io.raftd.protocol.wire.KeyValue;
 interface KeySource {
     long revision();
 
-    /** Returns the revision that the store has now. */
-    long latestRevision();
+    /** Returns the same keys as the store has them now. */
+    KeySource latest();
 
     long count();
 

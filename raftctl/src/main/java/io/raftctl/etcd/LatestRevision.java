@@ -1,41 +1,83 @@
 package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyMerge;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.text.Advice;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revision that the source of a copy has afterwards. The copy is complete by then, so a source
- * that no longer answers causes only a warning.
+ * The revision that the source of a copy has afterwards, and whether the copy lacks writes.
  *
  * @param revision null if the source did not answer
- * @param warnings what to say unless the source is known to be unchanged
+ * @param doubt why the copy may lack writes, or null if it has them all
  */
-record LatestRevision(@Nullable Long revision, List<String> warnings) {
-    static LatestRevision ofEtcd(KeySource etcd, long copied) {
+record LatestRevision(@Nullable Long revision, @Nullable Advice doubt) {
+    /** {@code copied} has the keys that were read from {@code etcd}, and may be its snapshot. */
+    static LatestRevision ofEtcd(KeySource etcd, KeySource copied) {
         return of(etcd, copied, "etcd", "import");
     }
 
     static LatestRevision ofRaftd(KeySource raftd) {
-        return of(raftd, raftd.revision(), "raftd", "export");
+        return of(raftd, raftd, "raftd", "export");
     }
 
-    private static LatestRevision of(KeySource source, long copied, String store, String verb) {
+    private static LatestRevision of(
+            KeySource source, KeySource copied, String store, String verb) {
         try {
-            long latest = source.latestRevision();
-            List<String> changed = List.of(
-                    "warning: " + store + " has changed, and is now at revision " + latest,
-                    "  next: if " + store + "'s clients still run, stop them and " + verb
-                            + " again");
-            return new LatestRevision(latest, latest == copied ? List.of() : changed);
+            KeySource latest = source.latest();
+            if (latest.revision() == copied.revision() || !hasChanged(copied, latest)) {
+                return new LatestRevision(latest.revision(), null);
+            }
+            return new LatestRevision(
+                    latest.revision(),
+                    Advice.of(
+                            store + " has changed since revision " + copied.revision()
+                                    + ", and is now at " + latest.revision(),
+                            "unless this is a rehearsal, stop " + store + "'s clients and " + verb
+                                    + " again"));
         } catch (Failure e) {
             return new LatestRevision(
                     null,
-                    List.of(
-                            "warning: " + store + " may have changed after revision " + copied
-                                    + ": " + e.problem(),
-                            "  next: if " + store + "'s clients have written since, " + verb
-                                    + " again"));
+                    Advice.of(
+                            store + " may have changed since revision " + copied.revision() + ": "
+                                    + e.problem(),
+                            verb + " again while " + store + " runs without its clients"));
+        }
+    }
+
+    /**
+     * A higher revision proves nothing. It also counts the writes outside the prefix, and the
+     * leases that expire once the clients are stopped.
+     */
+    private static boolean hasChanged(KeySource copied, KeySource latest) {
+        Set<Long> leasesOfDeleted = new HashSet<>();
+        KeyMerge before = new KeyMerge(copied.keys(), gone -> leasesOfDeleted.add(gone.getLease()));
+        for (KeyCursor<KeyValue> keys = latest.keys(); keys.peek() != null; ) {
+            KeyValue now = keys.advance();
+            if (now.getModRevision() > copied.revision() || before.match(now.getKey()) == null) {
+                return true;
+            }
+        }
+        before.end();
+        return leasesOfDeleted.stream().anyMatch(lease -> lease == 0 || latest.ttlMs(lease) > 0);
+    }
+
+    /** Returns what a dry run says about the source. */
+    List<String> warnings() {
+        return doubt == null ? List.of() : List.of("warning: " + doubt.problem());
+    }
+
+    /** Fails with a partial result unless the copy is known to have all writes. */
+    void checkComplete() {
+        if (doubt != null) {
+            throw new Failure(ErrorCode.PARTLY_DONE, "the copy is made, but " + doubt.problem())
+                    .withNext(doubt.steps());
         }
     }
 }

@@ -19,8 +19,10 @@ import java.util.function.Consumer;
  * verifies that raftd has an equal copy of each key.
  *
  * @param reason why the import cannot be exact
+ * @param force whether keys that are behind passwords may become open
  */
-record MergingImport(Globals globals, KeySource source, ImportTarget target, String reason) {
+record MergingImport(
+        Globals globals, KeySource source, ImportTarget target, String reason, boolean force) {
     ImportReport run(boolean dryRun) {
         try {
             long checked = target.revision();
@@ -31,6 +33,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                 notes.add("The keys get new revisions and versions, because " + reason);
             }
             if (!dryRun && !comparison.isComplete()) {
+                checkStaysProtected();
                 if (comparison.different.count() > 0) {
                     globals.confirmation()
                             .ask(
@@ -38,7 +41,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                                     comparison.lines().toArray(String[]::new));
                 }
                 // etcd may have gone during the question. That must fail before the first change.
-                source.latestRevision();
+                source.latest();
                 usersLeftOut.forEach(globals::warn);
                 comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
                 if (checked < source.revision()) {
@@ -57,7 +60,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                     dryRun,
                     target.written(),
                     source.revision(),
-                    LatestRevision.ofEtcd(source, source.revision()),
+                    LatestRevision.ofEtcd(source, source),
                     comparison,
                     new ImportReport.Method(
                             false, target.revision(), comparison.leases.size(), null, notes));
@@ -78,6 +81,20 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                 "warning: raftd's revision " + from + " cannot be raised to etcd's "
                         + source.revision() + ", because " + obstacle,
                 "  next: restart every client that remembers a revision, and reset fencing tokens");
+    }
+
+    private void checkStaysProtected() {
+        if (!force && source.isProtected() && !target.isProtected()) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "etcd's keys are behind passwords, but raftd has authentication off")
+                    .unchanged()
+                    .withDetails(List.of("the import must merge, because " + reason
+                            + ", and a merge leaves out the users"))
+                    .withNext(
+                            Step.of("add users to raftd, and then:").command("auth", "enable"),
+                            Step.note("or add --force to import the keys without passwords"));
+        }
     }
 
     private List<String> usersLeftOut() {

@@ -56,8 +56,8 @@ final class RaftdSource implements KeySource {
     }
 
     @Override
-    public long latestRevision() {
-        return countKeys().getRevision();
+    public KeySource latest() {
+        return new RaftdSource(client, range);
     }
 
     @Override

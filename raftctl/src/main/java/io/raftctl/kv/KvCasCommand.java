@@ -46,7 +46,6 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
 
     private final Expected expected = new Expected();
     private final KeyValueArguments arguments = new KeyValueArguments();
-    private final LockFence fence = new LockFence();
 
     @Override
     public void describe(Syntax syntax) {
@@ -57,7 +56,7 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
                         + " written and the exit code is 7.");
         syntax.oneOf("Write the key only if it%n", expected::describe);
         arguments.describe(syntax);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl kv cas owner --absent alice",
                 "raftctl kv cas owner --expect alice bob",
@@ -72,11 +71,8 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
         }
         try (ClusterClient client = globals().clients().create()) {
             CompareAndSet cas = expected.of(arguments.key()).build();
-            Outcome outcome = fence.write(
-                    globals(),
-                    client,
-                    Request.newBuilder().setCompareAndSet(cas),
-                    arguments.value(globals()));
+            Outcome outcome = client.call(
+                    Request.newBuilder().setCompareAndSet(cas).build(), arguments.value(globals()));
             if (outcome.code() == ErrorCode.COMPARE_FAILED) {
                 throw KvFailures.ofComparison(
                         outcome, cas.getKey().toStringUtf8(), expected.absent);

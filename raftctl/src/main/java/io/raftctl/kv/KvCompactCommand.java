@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * key changes.
  */
 final class KvCompactCommand extends Verb implements Callable<Integer> {
-    private final LockFence fence = new LockFence();
     private long revision;
     private boolean dryRun;
 
@@ -36,7 +35,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
                 .about("the oldest revision to keep")
                 .takes(Long.class, value -> revision = value);
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples("raftctl kv compact 1200");
     }
 
@@ -72,7 +71,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
     private void compact(KvRequests requests) {
         Request.Builder request = Request.newBuilder();
         request.getHistoryBuilder().getCompactBuilder().setRevision(revision);
-        Outcome outcome = fence.write(globals(), requests.client(), request, ByteString.EMPTY);
+        Outcome outcome = requests.client().call(request.build(), ByteString.EMPTY);
         Rejection rejection = outcome.response().getRejection();
         if (rejection.getCause() == Rejection.Cause.COMPACTED) {
             globals().output().print("unchanged", members(false, rejection.getRevision()));

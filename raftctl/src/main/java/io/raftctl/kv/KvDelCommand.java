@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * is not an error.
  */
 final class KvDelCommand extends Verb implements Callable<Integer> {
-    private final LockFence fence = new LockFence();
     private String key = "";
     private boolean prefix;
     private @Nullable Long batch;
@@ -54,7 +53,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
         SharedOptions.dryRun(syntax)
                 .about("with --prefix: show the plan and change nothing")
                 .flag(on -> dryRun = on);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl kv del greeting",
                 "raftctl kv del --prefix user/",
@@ -76,13 +75,13 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                 : globals().clients().forBulk()) {
             if (prefix) {
                 new PrefixDeletion(new KvRequests(globals(), client), key, batch)
-                        .run(fence, force, dryRun);
+                        .run(force, dryRun);
                 return 0;
             }
             Request.Builder delete =
                     Request.newBuilder().setDelete(Delete.newBuilder().setKey(KvCommand.key(key)));
-            Written written = KvCommand.written(
-                    globals(), fence.write(globals(), client, delete, ByteString.EMPTY));
+            Written written =
+                    KvCommand.written(globals(), client.call(delete.build(), ByteString.EMPTY));
             globals()
                     .output()
                     .print(

@@ -37,7 +37,6 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
      */
     private static final int KEYS_FOR_PROGRESS = 5000;
 
-    private final LockFence fence = new LockFence();
     private Path path = Path.of("-");
     private boolean dryRun;
 
@@ -57,7 +56,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 .about("the file (default -, which is standard input)")
                 .takes(Path.class, value -> path = value);
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl kv import config.jsonl",
                 "gunzip <keys.jsonl.gz | raftctl kv import - --yes");
@@ -112,7 +111,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
             pass.run(file, "Importing", changes -> {
-                pass.revision = pass.requests.write(fence, changes).getRevision();
+                pass.revision = pass.requests.write(changes).getRevision();
                 pass.changed = true;
             });
             return pass;

@@ -23,7 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSettings {
     private CommandSpec spec = CommandSpec.create();
 
-    private final LockFence fence = new LockFence();
     private String key = "";
     private @Nullable Long amount;
     private @Nullable Long byOption;
@@ -43,7 +42,7 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
                 .label("N")
                 .about("another way to give N")
                 .takes(Long.class, value -> byOption = value);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl kv incr visits", "raftctl kv incr visits 10", "raftctl kv incr stock -3");
     }
@@ -79,7 +78,7 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
             Request.Builder increment = Request.newBuilder()
                     .setIncrement(
                             Increment.newBuilder().setKey(KvCommand.key(key)).setBy(by));
-            Outcome outcome = fence.write(globals(), client, increment, ByteString.EMPTY);
+            Outcome outcome = client.call(increment.build(), ByteString.EMPTY);
             if (outcome.code() == ErrorCode.FAILED) {
                 Outcome read = client.get(KvCommand.key(key), false);
                 if (read.ok()) {

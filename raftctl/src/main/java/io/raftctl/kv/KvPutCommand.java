@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */
 final class KvPutCommand extends Verb implements Callable<Integer> {
     private final KeyValueArguments arguments = new KeyValueArguments();
-    private final LockFence fence = new LockFence();
     private @Nullable Duration ttl;
 
     @Override
@@ -31,7 +30,7 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
                 .about("delete the key after this time, unless the key is written again before"
                         + " then")
                 .takes(Duration.class, value -> ttl = value);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",
                 "raftctl kv put alive/web1 yes --ttl 30s",
@@ -54,11 +53,10 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
     private long put(ClusterClient client, ByteString key, ByteString value) {
         if (ttl == null) {
             Request.Builder put = Request.newBuilder().setPut(Put.newBuilder().setKey(key));
-            return KvCommand.written(globals(), fence.write(globals(), client, put, value))
-                    .getRevision();
+            return KvCommand.written(globals(), client.call(put.build(), value)).getRevision();
         }
         Txn.Builder txn = Txn.newBuilder();
         txn.addThenBuilder().getPutBuilder().setKey(key).setValue(value).setTtlMs(ttl.toMillis());
-        return new KvRequests(globals(), client).write(fence, txn).getRevision();
+        return new KvRequests(globals(), client).write(txn).getRevision();
     }
 }

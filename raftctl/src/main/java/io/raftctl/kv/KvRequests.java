@@ -26,8 +26,8 @@ import io.raftd.text.Step;
 import java.util.List;
 
 /**
- * Adds to the {@link Store} what only the {@code raftctl kv} verbs need: writes under a lock's
- * fence, and errors that explain a missing revision or history.
+ * Adds to the {@link Store} what only the {@code raftctl kv} verbs need: errors that explain a
+ * missing revision or history.
  */
 record KvRequests(Globals globals, ClusterClient client) {
     static KeySpan key(ByteString key) {
@@ -58,9 +58,9 @@ record KvRequests(Globals globals, ClusterClient client) {
     }
 
     /** Runs a transaction that has puts or deletes. */
-    TxnResult write(LockFence fence, Txn.Builder txn) {
-        TxnResult result = written(fence.write(
-                        globals, client, Request.newBuilder().setTxn(txn), ByteString.EMPTY))
+    TxnResult write(Txn.Builder txn) {
+        TxnResult result = written(
+                        client.call(Request.newBuilder().setTxn(txn).build(), ByteString.EMPTY))
                 .getTxn();
         if (!result.hasFailedCompare()) {
             globals.invocation().changed();

@@ -24,8 +24,6 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
     private static final String ONLY_CONDITIONS =
             "The conditions hold. To write, add --put or --del; standard input is not read.";
 
-    private final LockFence fence = new LockFence();
-
     /** Keys and their values, alternating. */
     private List<String> expected = List.of();
 
@@ -62,7 +60,7 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
                 .label("KEY")
                 .about("delete the key")
                 .takesAll(String.class, keys -> deletes = keys);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl kv txn --absent owner --put owner alice",
                 "raftctl kv txn --expect live v1 --put live v2 --put previous v1 --del next");
@@ -77,8 +75,7 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
         }
         try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
-            TxnResult result =
-                    txn.getThenCount() == 0 ? requests.read(txn) : requests.write(fence, txn);
+            TxnResult result = txn.getThenCount() == 0 ? requests.read(txn) : requests.write(txn);
             if (result.hasFailedCompare()) {
                 throw failed(txn.getCompares(result.getFailedCompare()));
             }

@@ -33,7 +33,7 @@ record PrefixDeletion(
     /** The number of keys from which other clients notice an atomic deletion. */
     private static final int MANY_KEYS = 50_000;
 
-    void run(LockFence fence, boolean force, boolean dryRun) {
+    void run(boolean force, boolean dryRun) {
         Globals globals = requests.globals();
         if (!force) {
             checkScope();
@@ -50,8 +50,7 @@ record PrefixDeletion(
             return;
         }
         KeySpan all = KvRequests.prefix(prefix);
-        TxnResult result =
-                batch == null ? delete(fence, all) : inBatches(fence, all, batch, found.getCount());
+        TxnResult result = batch == null ? delete(all) : inBatches(all, batch, found.getCount());
         if (!globals.format().isJson()) {
             globals.say("Deleted " + Phrases.count(result.getDeleted(), "key"));
         }
@@ -77,14 +76,14 @@ record PrefixDeletion(
         return new ChangePlan(plan.question(), lines);
     }
 
-    private TxnResult delete(LockFence fence, KeySpan keys) {
+    private TxnResult delete(KeySpan keys) {
         Txn.Builder txn = Txn.newBuilder();
         txn.addThenBuilder().getDeleteBuilder().setKeys(keys);
-        return requests.write(fence, txn);
+        return requests.write(txn);
     }
 
     /** Deletes the keys in ascending order. The result has their total and the last revision. */
-    private TxnResult inBatches(LockFence fence, KeySpan all, long size, long expected) {
+    private TxnResult inBatches(KeySpan all, long size, long expected) {
         long deleted = 0;
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts;
@@ -92,7 +91,6 @@ record PrefixDeletion(
             for (KeySpan rest = all; ; ) {
                 ByteString next = keyAfterBatch(rest, size);
                 TxnResult result = delete(
-                        fence,
                         next == null ? rest : rest.toBuilder().setEnd(next).build());
                 deleted += result.getDeleted();
                 if (next == null) {
@@ -139,11 +137,6 @@ record PrefixDeletion(
      * can easily produce such a prefix, for example "" or "/".
      */
     private void checkScope() {
-        if (prefix.isEmpty()) {
-            throw new Failure(ErrorCode.REFUSED, "the prefix is empty")
-                    .unchanged()
-                    .withNext("add --force to delete all keys");
-        }
         String locks = LockKeys.PREFIX.startsWith(prefix) ? LockKeys.PREFIX : prefix;
         if (locks.startsWith(LockKeys.PREFIX) && count(locks).getCount() > 0) {
             throw new Failure(

@@ -3,6 +3,7 @@ package io.raftctl.lease;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.LockFence;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
@@ -11,6 +12,7 @@ import io.raftd.client.AsyncClient;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Fence;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
@@ -49,6 +51,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
         SharedOptions.dryRun(syntax)
                 .about("count the leases, and change nothing")
                 .flag(on -> dryRun = on);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl leases revoke 694d7b2c1e0f3a05",
                 "raftctl leases revoke --empty --owner web/ --dry-run");
@@ -65,7 +68,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
             List<LeaseList.Entry> chosen = choose(new LeasePages(client), named);
             if (!dryRun && !chosen.isEmpty()) {
                 globals().confirmation().ask("Revoke " + describe(chosen) + "?");
-                chosen = revoke(chosen);
+                chosen = revoke(chosen, globals().fence().at(client));
             }
             print(chosen);
             return 0;
@@ -83,12 +86,11 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
 
     private boolean matches(LeaseList.Entry lease) {
         return (!empty || lease.getKeysCount() == 0)
-                && (owner == null
-                        || !owner.isEmpty() && lease.getOwner().toStringUtf8().equals(owner));
+                && (owner == null || lease.getOwner().toStringUtf8().equals(owner));
     }
 
     /** Returns the leases that were revoked. Others have ended or got a key in the meantime. */
-    private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases) {
+    private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases, @Nullable Fence fence) {
         List<LeaseList.Entry> revoked = new ArrayList<>();
         try (AsyncClient client = new AsyncClient(
                         globals().clients().reach(Globals.REQUEST_TIMEOUT),
@@ -100,21 +102,23 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
                 List<LeaseList.Entry> batch =
                         leases.subList(from, Math.min(leases.size(), from + AT_ONCE));
                 List<CompletableFuture<Outcome>> sent = batch.stream()
-                        .map(lease -> client.call(request(lease), ByteString.EMPTY))
+                        .map(lease -> client.call(request(lease, fence), ByteString.EMPTY))
                         .toList();
-                Outcome failed = null;
+                Failure failed = null;
                 for (int i = 0; i < batch.size(); i++) {
                     Outcome outcome = sent.get(i).join();
                     if (outcome.ok()) {
                         revoked.add(batch.get(i));
                         globals().invocation().changed();
+                    } else if (LockFence.isLost(outcome)) {
+                        failed = globals().fence().lost();
                     } else if (outcome.code() != ErrorCode.NOT_FOUND
                             && outcome.code() != ErrorCode.COMPARE_FAILED) {
-                        failed = outcome;
+                        failed = Failure.of(outcome);
                     }
                 }
                 if (failed != null) {
-                    throw revoked.isEmpty() ? Failure.of(failed) : partlyDone(revoked, failed);
+                    throw revoked.isEmpty() ? failed : partlyDone(revoked, failed);
                 }
                 if (from + AT_ONCE < leases.size()) {
                     progress.show(
@@ -127,18 +131,18 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
         return revoked;
     }
 
-    private static Failure partlyDone(List<LeaseList.Entry> revoked, Outcome failed) {
+    private static Failure partlyDone(List<LeaseList.Entry> revoked, Failure failed) {
         return new Failure(ErrorCode.PARTLY_DONE, "revoked only " + describe(revoked))
-                .withDetails(List.of(Failure.of(failed).problem()))
+                .withDetails(List.of(failed.problem()))
                 .withNext(Step.run("leases"));
     }
 
-    private Request request(LeaseList.Entry lease) {
+    private Request request(LeaseList.Entry lease, @Nullable Fence fence) {
         LeaseOp.Revoke.Builder revoke =
                 LeaseOp.Revoke.newBuilder().setId(lease.getId()).setIfEmpty(empty);
-        return Request.newBuilder()
-                .setLease(LeaseOp.newBuilder().setRevoke(revoke))
-                .build();
+        Request.Builder request =
+                Request.newBuilder().setLease(LeaseOp.newBuilder().setRevoke(revoke));
+        return (fence == null ? request : request.setFence(fence)).build();
     }
 
     private static long keys(List<LeaseList.Entry> leases) {

@@ -11,6 +11,7 @@ import io.raftd.client.api.Bytes;
 import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.RaftdException;
 import io.raftd.client.api.TxnCondition;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
@@ -58,6 +59,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
         SharedOptions.dryRun(syntax)
                 .about("show what would happen, and change nothing")
                 .flag(on -> dryRun = on);
+        globals().fence().describe(syntax);
         syntax.examples("raftctl locks break deploy", "raftctl locks break deploy --force --yes");
     }
 
@@ -108,12 +110,11 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
         TxnRequest same = TxnRequest.when(TxnCondition.createRevision(
                 Keys.of(key.key()), TxnCondition.Is.EQUAL, key.createRevision()));
         TxnOp delete = TxnOp.delete(Keys.of(key.key()));
-        if (!client.txn(
-                        waits
-                                ? same.then(
-                                        delete, TxnOp.put(stopping, key.value()).lease(key.lease()))
-                                : same.then(delete))
-                .succeeded()) {
+        if (!write(
+                client,
+                waits
+                        ? same.then(delete, TxnOp.put(stopping, key.value()).lease(key.lease()))
+                        : same.then(delete))) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
                             "that holder has already released '" + name + "'")
@@ -121,6 +122,15 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                     .withNext(Step.run("locks"));
         }
         globals().invocation().changed();
+    }
+
+    /** Returns whether the transaction's condition held. */
+    private boolean write(RaftdClient client, TxnRequest txn) {
+        try {
+            return globals().fence().around(client).txn(txn).succeeded();
+        } catch (RaftdException e) {
+            throw e.isLockLost() ? globals().fence().lost() : e;
+        }
     }
 
     private void awaitStop(RaftdClient client, LockOwner holder) {

@@ -48,6 +48,10 @@ public final class ChangeRequester implements Closeable {
 
     /** Probes the cluster. Fails if no node answers or no cluster has formed. */
     public ChangeRequester(Globals globals, ChangeOptions options) {
+        // A member's address is stored without its scheme, so the demand for TLS is met here.
+        globals.invocation().arguments().stream()
+                .filter(Endpoint::mentionsHttps)
+                .forEach(globals.connection().tls()::requireFor);
         this.globals = globals;
         this.options = options;
         this.ifConfig = options.ifConfig();

@@ -101,6 +101,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .flag(on -> force = on);
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
         timeouts.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl snapshot restore backup.snap",
                 "raftctl snapshot restore backup.snap --yes -o json",
@@ -111,11 +112,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (prefix != null && (prefix.isEmpty() || directory != null)) {
-            throw Failure.usage(
-                            prefix.isEmpty()
-                                    ? "the prefix is empty"
-                                    : "--prefix cannot be used with --data-dir")
+        if (prefix != null && directory != null) {
+            throw Failure.usage("--prefix cannot be used with --data-dir")
                     .withNext("omit --prefix to restore all keys");
         }
         if (bump != null && (bump < StartRevision.MARGIN || bump > MAX_BUMP)) {

@@ -253,9 +253,9 @@ public record CaDirectory(Path path, int days) {
             CertificateAuthority ca, List<X509Certificate> chain, CertificateClaims claims)
             throws TlsException {
         TrustedAuthorities issuer = new TrustedAuthorities(ca.signer().chain(), TlsFiles.CA);
-        issuer.verify(chain, Side.CLIENT, Instant.now()).withinConstraints();
+        issuer.verify(chain, Side.CLIENT, Instant.now());
         if (claims.node() != null) {
-            issuer.verify(chain, Side.SERVER, Instant.now()).withinConstraints();
+            issuer.verify(chain, Side.SERVER, Instant.now());
         }
     }
 

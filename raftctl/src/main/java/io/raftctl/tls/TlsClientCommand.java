@@ -58,9 +58,7 @@ final class TlsClientCommand extends IssuingVerb {
             throw Failure.usage("--prefix does not apply to the role " + role)
                     .withNext("--role reader or --role writer");
         }
-        // Reject an empty prefix. It may come from an unset shell variable, and it would grant
-        // access to all keys.
-        if (prefix != null && (prefix.isEmpty() || prefix.length() > MAX_PREFIX)) {
+        if (prefix != null && prefix.length() > MAX_PREFIX) {
             throw Failure.usage("--prefix has " + prefix.length() + " characters")
                     .withNext("use 1 to " + MAX_PREFIX + ", or omit --prefix to allow all keys");
         }

@@ -5,7 +5,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.kv.KeyValueArguments;
 import io.raftctl.kv.KvCommand;
-import io.raftctl.kv.LockFence;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Put;
@@ -24,7 +23,6 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final KeyValueArguments arguments = new KeyValueArguments();
-    private final LockFence fence = new LockFence();
     private Duration wait = Duration.ofSeconds(1);
 
     @Override
@@ -39,7 +37,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
                 .about("how long to wait for the slower members after a quorum has the write"
                         + " (default: 1s)")
                 .takes(Duration.class, value -> wait = value);
-        fence.describe(syntax);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl trace put greeting hello",
                 "raftctl trace put greeting hello --wait 5s -o json");
@@ -51,7 +49,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
                 .setTrace(true)
                 .setPut(Put.newBuilder().setKey(arguments.key()));
         try (ClusterClient client = globals().clients().create()) {
-            Outcome outcome = fence.write(globals(), client, put, arguments.value(globals()));
+            Outcome outcome = client.call(put.build(), arguments.value(globals()));
             long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()

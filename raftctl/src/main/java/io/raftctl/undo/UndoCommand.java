@@ -71,6 +71,7 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                 .about("reverse only the entries of this caller, or of this session")
                 .takesAll(String.class, names -> by = names);
         SharedOptions.dryRun(syntax).flag(on -> dryRun = on);
+        globals().fence().describe(syntax);
         syntax.examples(
                 "raftctl undo 8214",
                 "raftctl undo --revision 7730",

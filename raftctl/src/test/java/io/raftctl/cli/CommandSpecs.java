@@ -2,6 +2,9 @@ package io.raftctl.cli;
 
 import io.raftctl.cluster.WaitCondition;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -16,6 +19,26 @@ public final class CommandSpecs {
     /** Returns the root command with all subcommands registered. */
     public static CommandSpec all() {
         return line().getCommandSpec();
+    }
+
+    /** Returns the verbs that may change something, by their words, such as {@code kv put}. */
+    public static Map<String, CommandSpec> changing() {
+        Map<String, CommandSpec> verbs = new TreeMap<>();
+        addChanging(all(), verbs);
+        return verbs;
+    }
+
+    private static void addChanging(CommandSpec spec, Map<String, CommandSpec> verbs) {
+        if (spec.userObject() instanceof Callable && EmptyValues.changes(spec)) {
+            verbs.put(spec.qualifiedName().substring("raftctl ".length()), spec);
+        }
+        spec.subcommands().values().forEach(below -> addChanging(below.getCommandSpec(), verbs));
+    }
+
+    /** Returns whether a verb works only on files or on a playground, not on the user's cluster. */
+    public static boolean isLocal(String verb) {
+        return verb.matches("(playground|drill|tls|context|recover|completion|version|help)( .*)?"
+                + "|log (repair|rebuild)|bench W[789]");
     }
 
     private static CommandLine line() {

@@ -202,13 +202,8 @@ class OwnCertificatesIT {
         List<String> inside = pki.options("inside", "ca");
         configure("");
 
-        // Older nodes ignore the CA's constraints, so such a node must still start.
-        daemons.bootstrap(1, node -> node.setExtraOptions(with(pki.options("outside", "ca"))));
-        awaitOutput(app, "health", 5, "CERTIFICATE_CONSTRAINT", "'outside'");
+        daemons.bootstrap(1, node -> node.setExtraOptions(with(inside, "--tls-min-version=1.3")));
         LiveNode n1 = daemons.get("n1");
-        n1.stop();
-        n1.setExtraOptions(with(inside, "--enforce-ca-constraints", "--tls-min-version=1.3"));
-        n1.start();
         awaitOutput(app, "health", 0);
         awaitOutput(pki.options("outside", "ca"), "status", 8, "name constraints");
 

@@ -11,6 +11,8 @@ import io.raftd.client.api.KeyEvent;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
+import io.raftd.fixture.LiveCluster;
+import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -75,6 +77,35 @@ class TlsAccessIT {
         assertThat(daemons.get("n1").stderr())
                 .contains("requires TLS")
                 .doesNotContain(keyText, "\tat ");
+    }
+
+    @Test
+    void certificateOfANodeHasNoRightsWhileItsIdIsRemoved() throws Exception {
+        SecuredCluster cluster = SecuredCluster.start(daemons, directory);
+        SecuredCluster removed = cluster.as("n3");
+        ByteString key = ByteString.copyFromUtf8("k");
+        try (ClusterClient open = removed.client(ProcessCluster.BOUND)) {
+            assertThat(open.put(key, key).ok()).isTrue();
+            removed.look("member", "remove", "n3", "--yes");
+            daemons.get("n3").awaitEnd(68);
+            assertThat(open.put(key, key).code()).isEqualTo(ErrorCode.DENIED);
+        }
+        cluster.look("snapshot", "take");
+        daemons.get("n1").stop();
+        daemons.get("n2").stop();
+        daemons.get("n1").start();
+        assertDenied(
+                removed,
+                "kv get k --stale -e " + daemons.get("n1").address(),
+                "n3, which was removed");
+        daemons.get("n2").start();
+
+        LiveNode n3 = daemons.get("n3");
+        LiveCluster.delete(n3.data());
+        n3.start();
+        cluster.look("member", "add", "n3", n3.address(), "--timeout", "60s");
+        cluster.awaitHealthy();
+        removed.look("kv", "put", "k", "again");
     }
 
     private void checkRefusals(SecuredCluster cluster) throws IOException {

@@ -209,8 +209,8 @@ class ImportEtcdIT {
         put(etcd, bytes("app/1"), bytes("early"), 0xcc);
         Ended ended = confirmAfter(() -> source.look("kv", "put", "app/1", "late"), from);
 
-        assertThat(ended.exit()).as(ended.err()).isZero();
-        assertThat(ended.err()).contains("etcd has changed, and is now at revision 310");
+        assertThat(ended.exit()).as(ended.err()).isEqualTo(11);
+        assertThat(ended.err()).contains("etcd has changed since revision 309, and is now at 310");
         assertThat(daemons.inside("kv", "get", "app/1").out()).isEqualTo("early\n");
     }
 
@@ -284,7 +284,8 @@ class ImportEtcdIT {
 
             put(raftd, bytes("mine"), ByteString.EMPTY, 8);
             etcd.bump(100).put("d", "", 0).user("root", "root").authentication(true);
-            assertThat(importFile(etcd.backup(), "").err())
+            assertFailed(importFile(etcd.backup(), ""), 6, "behind passwords", "--force");
+            assertThat(importFile(etcd.backup(), "--force").err())
                     .contains("clients have written", "the keys are open to every client");
             assertThat(contents(raftd)).hasSize(4);
             assertThat(created("d")).isEqualTo(5_000_107);
@@ -437,7 +438,13 @@ class ImportEtcdIT {
         var login = Map.of("RAFTCTL_USER", "app", "RAFTCTL_PASSWORD", "pw");
         String export = "export etcd --prefix app/ --yes -o json --from %s --endpoints %s"
                 .formatted(daemons.endpoints(), source.endpoints());
-        assertThat(Launchers.inside(login, List.of(export.split(" "))).err())
+        assertFailed(
+                Launchers.inside(login, List.of(export.split(" "))),
+                6,
+                "behind passwords",
+                "--force");
+        assertThat(Launchers.inside(login, List.of((export + " --force").split(" ")))
+                        .err())
                 .contains("etcd has authentication off", "etcd keeps its history");
         assertThat(source.inside("kv", "get", "app/leased").out()).isEqualTo("alive\n");
     }

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,9 +31,14 @@ class MergingImportTest {
         cluster.close();
     }
 
-    private Cli.Result merge() {
+    private Cli.Result merge(String... more) {
         cluster.on(OpCase.TXN, (node, request, body) -> answer(request.getTxn()));
-        return cluster.cli().stdin(etcd.backup()).run("import", "etcd", "--merge", "--file", "-");
+        return cluster.cli()
+                .stdin(etcd.backup())
+                .run(Stream.concat(
+                                Stream.of("import", "etcd", "--merge", "--file", "-"),
+                                Stream.of(more))
+                        .toArray(String[]::new));
     }
 
     private Answer answer(Txn txn) {
@@ -76,5 +82,18 @@ class MergingImportTest {
         assertThat(result.err())
                 .contains("stopped after 1 key", "the key 'b' as too large", "--max-request");
         assertThat(storedKeys()).containsExactly("a");
+    }
+
+    @Test
+    void keysBehindPasswordsBecomeOpenOnlyByForce() {
+        etcd.put("secret", "x", 0).user("root", "root").authentication(true);
+        cluster.on(OpCase.AUTH_READ, (node, request, body) -> Answer.of(Response.newBuilder()));
+        assertThat(merge("--dry-run").exit()).isZero();
+        Cli.Result result = merge();
+        assertThat(result.exit()).isEqualTo(6);
+        assertThat(result.err()).contains("behind passwords", "--force");
+        assertThat(storedKeys()).isEmpty();
+        assertThat(merge("--force").exit()).isZero();
+        assertThat(storedKeys()).containsExactly("secret");
     }
 }

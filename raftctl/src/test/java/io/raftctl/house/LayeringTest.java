@@ -30,6 +30,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.raftctl.cli.CodedException;
+import io.raftctl.cli.LockFence;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.cli.Verb;
 import io.raftctl.house.Sources.Source;
@@ -306,7 +307,8 @@ class LayeringTest {
                                     TRACE,
                                     SERVER,
                                     MONITORING)
-                            .or(VERBS)),
+                            .or(VERBS)
+                            .or(belongToAnyOf(LockFence.class))),
             Map.entry(
                     "picocli",
                     in(

@@ -46,7 +46,7 @@ class ShellPromptTest {
     @Test
     void startsWithTheContextInItsColour() {
         ClusterContext context = new ClusterContext(
-                "prod", Path.of("f"), List.of(), Map.of(), "blue", true, null, null);
+                "prod", Path.of("f"), List.of(), Map.of(), false, "blue", true, null, null);
         assertThat(ShellPrompt.label(context, true)).isEqualTo("\033[34mprod\033[0m ");
         assertThat(ShellPrompt.label(context, false)).isEqualTo("prod ");
     }

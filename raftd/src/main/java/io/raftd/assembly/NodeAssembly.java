@@ -97,6 +97,7 @@ public final class NodeAssembly {
 
         services =
                 new StoreServices(node::query, host, node::status, () -> memory, host::requestTurn);
+        services.authorizer().followMembers(node::configuration);
         RightsRevisionFile rights = new RightsRevisionFile(stored.files(), this::writeLater);
         services.authorizer().remember(rights.read(), rights::save);
         pools = Pools.of(() -> memory, setup.maxClients(), resources.tls() != null);

@@ -200,7 +200,7 @@ public record DaemonConfig(
                 housekeeping(options, listen, seeds),
                 faultInjection(options, listen),
                 options.isOn(Setting.ETCD),
-                TlsConfig.of(options, id, advertise));
+                TlsConfig.of(options, id, advertise, mayBeOpen(options, listen)));
     }
 
     /**
@@ -329,11 +329,15 @@ public record DaemonConfig(
         return text;
     }
 
+    /** A node may serve anybody if no other machine can reach it, or if its operator says so. */
+    private static boolean mayBeOpen(SettingValues options, Endpoint listen) {
+        return options.isOn(Setting.INSECURE) || host(listen).isLoopbackAddress();
+    }
+
     private static Endpoint advertise(
             SettingValues options, String id, Endpoint listen, List<Listed> bootstrap) {
         InetAddress host = host(listen);
-        boolean insecure = options.isOn(Setting.INSECURE);
-        if (!insecure && !TlsConfig.isOn(options) && !host.isLoopbackAddress()) {
+        if (!TlsConfig.isOn(options) && !mayBeOpen(options, listen)) {
             throw ExitException.usage(
                     listen + " would be unencrypted",
                     "create certificates with raftctl tls init, and add --tls DIR",
@@ -409,6 +413,11 @@ public record DaemonConfig(
         Endpoint metrics = options.find(Setting.METRICS_LISTEN, Endpoint::parse);
         if (metrics == null) {
             return null;
+        }
+        if (metrics.https()) {
+            throw ExitException.usage(
+                    "--metrics-listen has an address with https://, but that port has no TLS",
+                    "--metrics-listen " + metrics);
         }
         InetAddress host = host(Setting.METRICS_LISTEN, metrics);
         boolean overlaps =

@@ -85,17 +85,13 @@ public enum Setting {
             "The oldest version of TLS that clients may use: 1.2 or 1.3. Nodes and raftctl"
                     + " always use 1.3."),
     ENFORCE_CA_CONSTRAINTS(
-            null,
-            null,
-            "Refuse a certificate that its CA was not allowed to issue, because of the CA's"
-                    + " name constraints, usages or path length. Without this setting, raftctl"
-                    + " health warns of such a certificate."),
+            null, null, "Has no effect, because a CA's constraints are always enforced."),
     CLIENT_CERTS(
             "MODE",
             "required",
             "Whether clients need a certificate: required or optional. A client without"
-                    + " one has full access until you run 'raftctl auth enable'. After that, it"
-                    + " needs a password."),
+                    + " one needs a password. Until you run 'raftctl auth enable', it is refused,"
+                    + " except by a node on a loopback address or with --insecure."),
     TOKEN_TTL(
             "DURATION",
             "0",
@@ -114,7 +110,9 @@ public enum Setting {
             null,
             null,
             "Allow the node to run without TLS on a non-loopback address, or on a data directory"
-                    + " that has had TLS. Its connections are then not encrypted."),
+                    + " that has had TLS. Its connections are then not encrypted. With"
+                    + " --client-certs optional, give full access to clients without a"
+                    + " certificate while authentication is off."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
@@ -299,8 +297,7 @@ public enum Setting {
                     ETCD,
                     CLIENT_CERTS,
                     TOKEN_TTL,
-                    TLS_MIN_VERSION,
-                    ENFORCE_CA_CONSTRAINTS -> Agreement.SHOULD;
+                    TLS_MIN_VERSION -> Agreement.SHOULD;
             default -> Agreement.OWN;
         };
     }

@@ -35,6 +35,9 @@ public record TlsConfig(
             Setting.CLIENT_CERTS,
             Setting.TLS_MIN_VERSION);
 
+    private static final List<Setting> ADDRESSES =
+            List.of(Setting.LISTEN, Setting.ADVERTISE, Setting.JOIN, Setting.BOOTSTRAP);
+
     /** Returns whether the settings turn TLS on. */
     static boolean isOn(SettingValues options) {
         return options.has(Setting.TLS)
@@ -43,9 +46,15 @@ public record TlsConfig(
                 || options.has(Setting.KEY);
     }
 
-    /** Returns null if TLS is off. Throws ExitException if a setting or a file is unusable. */
-    static @Nullable TlsConfig of(SettingValues options, String id, Endpoint address) {
+    /**
+     * Returns null if TLS is off. Throws ExitException if a setting or a file is unusable.
+     *
+     * @param mayBeOpen whether the node may serve callers that do not say who they are
+     */
+    static @Nullable TlsConfig of(
+            SettingValues options, String id, Endpoint address, boolean mayBeOpen) {
         if (!isOn(options)) {
+            checkNoHttps(options);
             checkNothingNeedsTls(options);
             return null;
         }
@@ -62,13 +71,10 @@ public record TlsConfig(
             NodeTls.Accepted accepted = new NodeTls.Accepted(
                     options.isOn(Setting.ACCEPT_PLAIN),
                     acceptsAnonymous(options),
+                    mayBeOpen || options.isOn(Setting.ACCEPT_PLAIN),
                     options.get(Setting.TLS_MIN_VERSION, TlsConfig::versionsFrom));
-            NodeCertificate certificate = new NodeCertificate(
-                    files,
-                    peerFiles(options, files),
-                    id,
-                    address.host(),
-                    options.isOn(Setting.ENFORCE_CA_CONSTRAINTS));
+            NodeCertificate certificate =
+                    new NodeCertificate(files, peerFiles(options, files), id, address.host());
             LocalClient localClient =
                     new LocalClient(path(options, Setting.LOCAL_TLS), options.hasBackupDirectory());
             return new TlsConfig(certificate, options.policy(), accepted, localClient);
@@ -84,10 +90,19 @@ public record TlsConfig(
                 .equals("optional");
     }
 
+    private static void checkNoHttps(SettingValues options) {
+        for (Setting setting : ADDRESSES) {
+            if (Boolean.TRUE.equals(options.find(setting, Endpoint::mentionsHttps))) {
+                throw ExitException.usage(
+                        setting.flag() + " has an address with https://, but TLS is off",
+                        "add --tls DIR, or leave out https://");
+            }
+        }
+    }
+
     private static void checkNothingNeedsTls(SettingValues options) {
         String useless = Stream.concat(
-                        Stream.of(Setting.ACCEPT_PLAIN, Setting.ENFORCE_CA_CONSTRAINTS)
-                                .filter(options::isOn),
+                        Stream.of(Setting.ACCEPT_PLAIN).filter(options::isOn),
                         NEED_TLS.stream().filter(options::has))
                 .map(setting -> setting.flag() + " has")
                 .findFirst()
@@ -131,9 +146,6 @@ public record TlsConfig(
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(policy.flaws(certificate).values());
         warnings.addAll(certificate.nestedCas());
-        if (!certificate.status().getViolation().isEmpty()) {
-            warnings.add(certificate.status().getViolation());
-        }
         return warnings;
     }
 

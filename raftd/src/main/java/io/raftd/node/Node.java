@@ -446,6 +446,11 @@ public final class Node {
         return cluster == null && joining.isFoundingAlone();
     }
 
+    /** Returns the newest configuration, or null. This costs far less than {@link #status}. */
+    public @Nullable Configuration configuration() {
+        return cluster == null ? null : cluster.raft.configuration();
+    }
+
     /** Returns the node's condition after the last turn. */
     public NodeCondition condition() {
         return cluster == null

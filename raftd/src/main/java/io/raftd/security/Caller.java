@@ -15,22 +15,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param accounts the users and roles from which the rights were derived
  * @param name what the log calls the caller: its user, its certificate, or else its IP address
- * @param rights null if the caller must log in, or its login does not hold
+ * @param rights null if the caller must log in, its login does not hold, or it is removed
  * @param provisional whether the node knows that there are newer users and roles
+ * @param removed whether the certificate is that of a node whose id is removed
  */
 public record Caller(
         Credentials credentials,
         Accounts accounts,
         CallerName name,
         @Nullable Rights rights,
-        boolean provisional) {
+        boolean provisional,
+        boolean removed) {
     /** The node itself, which may do everything. */
     public static final Caller NODE = new Caller(
             Credentials.ANYONE,
             Accounts.NONE,
             CallerName.getDefaultInstance(),
             Rights.of(AccessRole.ADMIN),
+            false,
             false);
+
+    /** Returns this caller without any rights, because its node is removed. */
+    public Caller asRemoved() {
+        return new Caller(credentials, accounts, name, null, provisional, true);
+    }
 
     public String host() {
         return credentials.host();

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells who has presented some credentials. The first of these decides: a token, the role that a
  * certificate states or {@code [roles]} gives it, a stored user with the certificate's common name,
- * and {@code monitor} for other certificates. Without any, a caller may do everything while
- * authentication is off, and nothing while it is on. Use this class only on the event loop.
+ * and {@code monitor} for other certificates. Without any, a caller may do nothing, unless
+ * authentication is off and the node is open. Use this class only on the event loop.
  */
 public final class Callers {
     private static final int MAX_TOKENS = 4096;
@@ -30,7 +30,7 @@ public final class Callers {
             byUser.clear();
         }
         Named named = find(credentials);
-        return new Caller(credentials, accounts, named.name, named.rights, provisional);
+        return new Caller(credentials, accounts, named.name, named.rights, provisional, false);
     }
 
     private Named find(Credentials credentials) {
@@ -45,7 +45,8 @@ public final class Callers {
             return new Named(member, credentials.fixedRights());
         }
         if (certificate == null) {
-            return anonymous(credentials, known.isEnabled() ? null : Rights.of(AccessRole.ADMIN));
+            boolean open = !known.isEnabled() && !credentials.needsLogin();
+            return anonymous(credentials, open ? Rights.of(AccessRole.ADMIN) : null);
         }
         Named user = certificate.rights() == null ? user(certificate.commonName()) : null;
         return user != null

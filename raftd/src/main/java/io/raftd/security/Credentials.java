@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the verified certificate, or null
  * @param token the token of a login, or null if there was none. It is empty if it cannot be valid.
  * @param forwards whether this is a member that passes on the writes of its own clients
+ * @param needsLogin whether the caller has no rights without a login, even while authentication is
+ *     off
  * @param audit the node's audit trail, or null for the node's own requests
  */
 public record Credentials(
@@ -26,21 +28,25 @@ public record Credentials(
         @Nullable Certified certificate,
         @Nullable String token,
         boolean forwards,
+        boolean needsLogin,
         @Nullable AuditTrail audit) {
     /** Stands for a client that has presented nothing. */
-    public static final Credentials ANYONE = new Credentials("", false, null, null, false, null);
+    public static final Credentials ANYONE =
+            new Credentials("", false, null, null, false, false, null);
 
     /**
      * A verified certificate.
      *
+     * @param node the id of the node whose certificate this is, or null if it states none
      * @param rights those that it states or {@code [roles]} gives it, or null if neither does
      */
     public record Certified(
             X509Certificate x509,
             CallerName name,
             @Nullable String commonName,
+            @Nullable String node,
             @Nullable Rights rights) {
-        public Certified(X509Certificate x509, @Nullable Rights rights) {
+        public Certified(X509Certificate x509, @Nullable String node, @Nullable Rights rights) {
             this(
                     x509,
                     CallerName.newBuilder()
@@ -48,13 +54,14 @@ public record Credentials(
                             .setProven(true)
                             .build(),
                     Certificates.commonName(x509.getSubjectX500Principal()),
+                    node,
                     rights);
         }
     }
 
     /** Returns the credentials of a connection without TLS. */
     public static Credentials plain(Channel channel, @Nullable AuditTrail audit) {
-        return new Credentials(hostOf(channel), false, null, null, false, audit);
+        return new Credentials(hostOf(channel), false, null, null, false, false, audit);
     }
 
     /** Returns the IP address at the other end of a channel. */
@@ -65,11 +72,16 @@ public record Credentials(
     }
 
     public Credentials forwarding() {
-        return new Credentials(host, secured, certificate, null, true, audit);
+        return new Credentials(host, secured, certificate, null, true, needsLogin, audit);
     }
 
     public Credentials withToken(String presented) {
-        return new Credentials(host, secured, certificate, presented, forwards, audit);
+        return new Credentials(host, secured, certificate, presented, forwards, needsLogin, audit);
+    }
+
+    /** Returns the node id that the certificate states, or null. */
+    public @Nullable String node() {
+        return certificate == null ? null : certificate.node;
     }
 
     /** Returns the rights that hold whatever the users and roles are, or null. */

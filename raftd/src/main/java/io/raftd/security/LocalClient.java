@@ -33,7 +33,7 @@ public record LocalClient(@Nullable Path directory, boolean savesBackups) {
             TlsCredentials client =
                     directory == null ? server : TlsCredentials.load(TlsFiles.in(directory));
             client.checkKey();
-            node.verify(server.authorities(), client.chain(), Side.CLIENT, Instant.now());
+            server.authorities().verify(client.chain(), Side.CLIENT, Instant.now());
             client.authorities().verify(server.chain(), Side.SERVER, Instant.now());
             checkRights(client.chain().get(0), policy);
         } catch (TlsException e) {

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,6 @@ public final class NodeCertificate {
 
     private final String node;
     private final String host;
-    private final boolean strict;
     private volatile InUse inUse;
 
     /** Why the node cannot use the files on its disk, or empty. */
@@ -89,14 +87,11 @@ public final class NodeCertificate {
      * Loads the TLS files, and checks that they are valid for this node.
      *
      * @param host the host at which peers reach the node
-     * @param strict whether to refuse certificates that break their CA's constraints
      */
-    public NodeCertificate(
-            TlsFiles forClients, TlsFiles forPeers, String node, String host, boolean strict)
+    public NodeCertificate(TlsFiles forClients, TlsFiles forPeers, String node, String host)
             throws TlsException {
         this.node = node;
         this.host = host;
-        this.strict = strict;
         TlsCredentials clients = load(forClients);
         inUse = check(clients, forPeers.equals(forClients) ? clients : load(forPeers));
     }
@@ -154,14 +149,6 @@ public final class NodeCertificate {
                 .toList();
     }
 
-    /** Verifies any chain as strictly as this node is configured to. */
-    CertificatePath verify(
-            TrustedAuthorities trusted, List<X509Certificate> chain, Side side, Instant at)
-            throws TlsException {
-        CertificatePath path = trusted.verify(chain, side, at);
-        return strict ? path.withinConstraints() : path;
-    }
-
     /**
      * Rereads the files and returns whether the node switched to new files. This call may block.
      */
@@ -206,11 +193,6 @@ public final class NodeCertificate {
                 .setValidUntilMs(earliestMs(paths.stream().map(CertificatePath::validUntil)))
                 .setRenewByMs(earliestMs(paths.stream().map(CertificatePath::renewBy)))
                 .setSignerKey(Certificates.fingerprint(signer.getPublicKey()));
-        paths.stream()
-                .map(CertificatePath::violation)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .ifPresent(status::setViolation);
         forClients
                 .authorities()
                 .certificates()
@@ -230,11 +212,11 @@ public final class NodeCertificate {
     /** Returns the path that stays valid longest. A cross-signed chain has more than one. */
     private CertificatePath lastingPath(TlsCredentials own, Side side, Instant now)
             throws TlsException {
-        CertificatePath path = verify(own.authorities(), own.chain(), side, now);
+        CertificatePath path = own.authorities().verify(own.chain(), side, now);
         while (true) {
             try {
                 Instant later = path.validUntil().plusSeconds(1);
-                path = own.authorities().verify(own.chain(), side, later).withinConstraints();
+                path = own.authorities().verify(own.chain(), side, later);
             } catch (TlsException noLaterPath) {
                 return path;
             }
@@ -251,7 +233,7 @@ public final class NodeCertificate {
         try {
             return lastingPath(own, Side.SERVER, now);
         } catch (TlsException otherCa) {
-            return new CertificatePath(List.of(leaf), null);
+            return new CertificatePath(List.of(leaf));
         }
     }
 }

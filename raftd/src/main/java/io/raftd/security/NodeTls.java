@@ -55,9 +55,11 @@ public final class NodeTls {
      *
      * @param plain whether connections without TLS are allowed too
      * @param anonymous whether clients with TLS need no certificate
+     * @param open whether such clients need no login either while authentication is off
      * @param tlsVersions the JDK's names of the allowed versions
      */
-    public record Accepted(boolean plain, boolean anonymous, List<String> tlsVersions) {}
+    public record Accepted(
+            boolean plain, boolean anonymous, boolean open, List<String> tlsVersions) {}
 
     /**
      * What the other side presented in a handshake.
@@ -168,7 +170,7 @@ public final class NodeTls {
     public TlsStatus status() {
         TlsStatus.Builder status = certificate.status().toBuilder()
                 .setAcceptsPlain(accepted.plain)
-                .setOptionalCertificates(accepted.anonymous);
+                .setOptionalCertificates(accepted.anonymous && accepted.open);
         warnings.addTo(status);
         return status.build();
     }
@@ -268,7 +270,7 @@ public final class NodeTls {
     private Credentials admit(Channel channel, Presented presented) throws TlsException {
         String host = Credentials.hostOf(channel);
         if (presented.chain.isEmpty() && accepted.anonymous && !presented.asPeer) {
-            return new Credentials(host, true, null, null, false, audit);
+            return new Credentials(host, true, null, null, false, !accepted.open, audit);
         }
         if (presented.chain.isEmpty()) {
             throw new TlsException(
@@ -285,10 +287,16 @@ public final class NodeTls {
         warnings.admitted(policy, leaf);
         admitted.put(channel, new Admitted(presented, path, role, presented.side == Side.SERVER));
         channel.closeFuture().addListener(closed -> admitted.remove(channel));
-        Rights rights =
-                role == null ? null : Rights.of(role, CertificateClaims.of(leaf).prefix());
+        CertificateClaims claims = CertificateClaims.of(leaf);
+        Rights rights = role == null ? null : Rights.of(role, claims.prefix());
         return new Credentials(
-                host, true, new Credentials.Certified(leaf, rights), null, false, audit);
+                host,
+                true,
+                new Credentials.Certified(leaf, claims.node(), rights),
+                null,
+                false,
+                false,
+                audit);
     }
 
     private String clientCa() {
@@ -306,16 +314,9 @@ public final class NodeTls {
                 presented.asPeer && certificate.inUse().separatesCas()
                         ? "the node's CA file for peers"
                         : "the node's CA file");
-        CertificatePath path = certificate.verify(trusted, presented.chain, presented.side, at);
-        noteViolation(path.violation());
+        CertificatePath path = trusted.verify(presented.chain, presented.side, at);
         warnings.verified(presented.chain.get(0));
         return path;
-    }
-
-    private void noteViolation(@Nullable String violation) {
-        if (violation != null && !violation.isEmpty()) {
-            warnings.tolerated(violation);
-        }
     }
 
     private TlsException audited(
@@ -338,7 +339,6 @@ public final class NodeTls {
             restartWarnings();
             recheck(facts -> true, now);
         } else {
-            admitted.values().forEach(facts -> noteViolation(facts.path.violation()));
             recheck(facts -> !facts.isNode && now.isAfter(facts.path.validUntil()), now);
         }
     }
@@ -361,7 +361,6 @@ public final class NodeTls {
     private void restartWarnings() {
         warnings.restart(policy.flaws(certificate));
         certificate.nestedCas().forEach(log::warn);
-        noteViolation(certificate.status().getViolation());
     }
 
     /**

@@ -190,6 +190,19 @@ public final class Permissions {
     }
 
     private static Denial unknown(Caller caller, String action) {
+        if (caller.removed()) {
+            Advice removed = Advice.of(
+                    describe(caller) + " belongs to " + caller.credentials().node()
+                            + ", which was removed from the cluster",
+                    "run again with an admin's certificate: --tls DIR");
+            return new Denial(Rejection.Cause.UNSPECIFIED, action, removed, removed);
+        }
+        if (!caller.accounts().isEnabled()) {
+            Advice closed = Advice.of(
+                    "the node requires a certificate, because authentication is off",
+                    "run again with an admin's certificate: --tls DIR");
+            return new Denial(Rejection.Cause.UNSPECIFIED, action, closed, closed);
+        }
         boolean tried = caller.credentials().token() != null;
         String problem = tried ? "the login is no longer valid" : "the cluster requires a login";
         return new Denial(

@@ -1,11 +1,8 @@
 package io.raftd.security;
 
 import io.raftd.protocol.wire.TlsStatus;
-import io.raftd.text.Advice;
 import io.raftd.tls.TlsException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,16 +17,11 @@ import org.slf4j.LoggerFactory;
 final class TlsWarnings {
     private static final Logger log = LoggerFactory.getLogger(TlsWarnings.class);
 
-    /** How long a violation is reported after its certificate was last seen. */
-    private static final Duration REMEMBERED = Duration.ofHours(1);
-
     private static final int MAX_LENGTH = 500;
 
     private final Set<CertificateRule> nearlyMissed = new HashSet<>();
     private final Map<CertificateRule, String> flawedRules = new LinkedHashMap<>();
     private String failedReload = "";
-    private String violation = "";
-    private Instant violationSeen = Instant.MIN;
 
     /** Starts over with changed rules or files. */
     synchronized void restart(Map<CertificateRule, String> flaws) {
@@ -37,29 +29,11 @@ final class TlsWarnings {
         flawedRules.putAll(flaws);
         flaws.values().forEach(log::warn);
         nearlyMissed.clear();
-        violationSeen = Instant.MIN;
     }
 
     /** Notes why the configuration could not be reloaded, or with an empty text that it was. */
     synchronized void reloaded(String failure) {
         failedReload = failure.substring(0, Math.min(failure.length(), MAX_LENGTH));
-    }
-
-    /** Notes that a certificate is in use although it breaks a constraint of its CA. */
-    synchronized void tolerated(String what) {
-        Instant now = Instant.now();
-        if (!isRecent(now)) {
-            violation = what;
-            log.warn(Advice.join(
-                    what, "replace it, then start raftd with --enforce-ca-constraints"));
-        }
-        if (violation.equals(what)) {
-            violationSeen = now;
-        }
-    }
-
-    private boolean isRecent(Instant now) {
-        return violationSeen.isAfter(now.minus(REMEMBERED));
     }
 
     /** Withdraws the warning of any rule that does match a verified certificate, however odd. */
@@ -84,9 +58,6 @@ final class TlsWarnings {
         status.setFailedReload(failedReload);
         if (!flawedRules.isEmpty()) {
             status.setFlawedRule(flawedRules.values().iterator().next());
-        }
-        if (status.getViolation().isEmpty() && isRecent(Instant.now())) {
-            status.setViolation(violation);
         }
     }
 }

@@ -108,11 +108,16 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     /**
      * Updates the caller. If its login no longer holds, closes the connection, so that the client
-     * logs in again, and returns false.
+     * logs in again, and returns false. A removed node that forwards writes is disconnected too, so
+     * that its clients go elsewhere instead of being denied.
      */
     private boolean refresh() {
         caller = service.authorizer().refresh(caller);
-        boolean lapsed = caller.rights() == null && caller.credentials().token() != null;
+        boolean lapsed = caller.removed()
+                ? caller.credentials().forwards()
+                : caller.rights() == null
+                        && caller.credentials().token() != null
+                        && caller.accounts().isEnabled();
         if (lapsed) {
             disconnect();
         }

@@ -93,6 +93,23 @@ public record HandshakeInfo(
                 && configuration.removed().contains(replica);
     }
 
+    /**
+     * Returns whether a new replica has only the certificate of a removed id to show. A node that
+     * has no leader cannot tell: the id may have been added again, and may even lead.
+     */
+    boolean usesRemovedId(ReplicaId replica) {
+        if (tls == null) {
+            return false;
+        }
+        NodeStatus now = status.get();
+        Configuration configuration = now.membership().configuration();
+        return configuration != null
+                && now.leader() != null
+                && !replica.equals(now.leader())
+                && !configuration.removed().contains(replica)
+                && configuration.removedIds().contains(replica.node());
+    }
+
     /** Returns the error that tells a replica that it has been removed permanently. */
     FrameException removed(ReplicaId replica) {
         return new FrameException(

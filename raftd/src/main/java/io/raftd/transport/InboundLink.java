@@ -73,6 +73,9 @@ final class InboundLink {
         if (kind == FrameKind.MESSAGE && links.local.hasRemoved(from)) {
             throw links.local.removed(from);
         }
+        if (kind == FrameKind.MESSAGE && links.local.usesRemovedId(from)) {
+            throw new FrameException(ErrorCode.REFUSED, from.node() + " is not a member");
+        }
     }
 
     Input input(Frame frame) throws FrameException {

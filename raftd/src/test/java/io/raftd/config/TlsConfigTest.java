@@ -62,6 +62,14 @@ class TlsConfigTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"enforce-ca-constraints=false,false", "insecure=true,true", "accept-plain=true,true"
+    })
+    void reachableNodeIsOpenOnlyOnRequest(String setting, boolean open) throws IOException {
+        DaemonConfig config = parse("n2", "tls='DIR';client-certs='optional';" + setting);
+        assertThat(requireNonNull(config.tls()).accepted().open()).isEqualTo(open);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '"',
@@ -71,6 +79,9 @@ class TlsConfigTest {
                 "n2|cacert='DIR/ca.crt'|--cert and --key are missing",
                 "n2|tls='DIR/none'|No such file",
                 "n2|tls='DIR';key='-----BEGIN secret'|the content of a PEM file",
+                "n2|insecure=true;join='https://10.0.0.1:7001'|--join has an address with https://",
+                "n2|insecure=true;bootstrap='n2=https://10.0.0.2:7001'|but TLS is off",
+                "n2|tls='DIR';metrics-listen='https://127.0.0.1:9100'|that port has no TLS",
                 "n2|insecure=true;deny=['web']|no effect without TLS",
                 "n2|insecure=true;accept-plain=true|no effect without TLS",
                 "n2|insecure=true;peer-cacert='DIR/ca.crt'|--peer-cacert has no effect without TLS",

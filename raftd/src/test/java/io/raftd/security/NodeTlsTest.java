@@ -121,9 +121,9 @@ class NodeTlsTest {
     private NodeTls node(TlsFiles forClients, TlsFiles forPeers, String... versions)
             throws IOException {
         return new NodeTls(
-                new NodeCertificate(forClients, forPeers, "n1", "n1.example", false),
+                new NodeCertificate(forClients, forPeers, "n1", "n1.example"),
                 new AccessPolicy(Map.of(), List.of()),
-                new NodeTls.Accepted(false, false, List.of(versions)),
+                new NodeTls.Accepted(false, false, false, List.of(versions)),
                 new PeerAdmission(Map.of(), List.of()),
                 new AuditTrail((type, fields) -> {}, true),
                 tasks::add);
@@ -233,7 +233,7 @@ class NodeTlsTest {
     }
 
     private static List<String> nestedCas(TlsFiles first, TlsFiles second) throws IOException {
-        return new NodeCertificate(first, second, "n1", "n1.example", false).nestedCas();
+        return new NodeCertificate(first, second, "n1", "n1.example").nestedCas();
     }
 
     @Case("S33/tls")

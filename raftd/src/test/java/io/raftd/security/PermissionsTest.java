@@ -28,10 +28,10 @@ class PermissionsTest {
     private static final String WRITE = " put delete compare_and_set increment lease";
 
     private static Caller certified(AccessRole role, String prefix) {
-        var certificate = new Credentials.Certified(CERTIFICATE, Rights.of(role, prefix));
+        var certificate = new Credentials.Certified(CERTIFICATE, null, Rights.of(role, prefix));
         return new Callers()
                 .identify(
-                        new Credentials("", true, certificate, null, false, null),
+                        new Credentials("", true, certificate, null, false, false, null),
                         Accounts.NONE,
                         false);
     }

@@ -12,7 +12,9 @@ class AlarmsTest {
     private final ServerFixture node = new ServerFixture();
 
     @ParameterizedTest
-    @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"UNKNOWN", "CERTIFICATE_CONSTRAINT"},
+            mode = EnumSource.Mode.EXCLUDE)
     void eachConditionRaisesOnlyItsOwnAlarm(AlarmCode alarm) {
         switch (alarm) {
             case NO_SPACE -> node.diskFull = true;
@@ -23,7 +25,6 @@ class AlarmsTest {
             case DIRECTORY_LOST -> node.lostFiles = new LostFiles(LostFiles.Stage.DIRECTORY, "n1");
             case CERTIFICATE_EXPIRES -> node.tls.setRenewByMs(1);
             case CERTIFICATE_UNUSABLE -> node.tls.setProblem("it has expired");
-            case CERTIFICATE_CONSTRAINT -> node.tls.setViolation("its name is excluded");
             case ACCEPTS_PLAIN -> node.tls.setAcceptsPlain(true);
             case ACCEPTS_ANONYMOUS -> node.tls.setOptionalCertificates(true);
             case RELOAD_FAILED -> node.tls.setFailedReload("the key is missing");

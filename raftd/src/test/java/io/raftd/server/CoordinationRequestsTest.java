@@ -335,8 +335,9 @@ class CoordinationRequestsTest {
         client = new EmbeddedChannel(server.service.connection(new Credentials(
                 "",
                 true,
-                new Credentials.Certified(certificate, Rights.of(role, "web/")),
+                new Credentials.Certified(certificate, null, Rights.of(role, "web/")),
                 null,
+                false,
                 false,
                 new AuditTrail((type, fields) -> {}, true))));
     }

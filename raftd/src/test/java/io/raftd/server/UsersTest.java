@@ -168,6 +168,23 @@ class UsersTest {
     }
 
     @Test
+    void reachableNodeStaysClosedAfterAuthenticationIsTurnedOff() throws IOException {
+        Credentials stranger = new Credentials("", true, null, null, false, true, null);
+        EmbeddedChannel loggedIn =
+                new EmbeddedChannel(server.service.connection(stranger.withToken(token("ann"))));
+        call(loggedIn, PUT, ErrorCode.OK);
+        change("DISABLE");
+        call(loggedIn, PUT, ErrorCode.DENIED);
+        assertThat(call(
+                                new EmbeddedChannel(server.service.connection(stranger)),
+                                "scan {}",
+                                ErrorCode.DENIED)
+                        .getMessage())
+                .contains("requires a certificate");
+        call(server.client(), PUT, ErrorCode.OK);
+    }
+
+    @Test
     void readerMaySaveNoSnapshotOnceThereAreUsers() throws IOException {
         change("GRANT_ROLE user: 'ann' role: 'reader'");
         call(ann, "scan {}", ErrorCode.OK);

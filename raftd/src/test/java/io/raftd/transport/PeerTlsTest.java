@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.BootstrapMessage;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AccessPolicy;
@@ -78,10 +79,9 @@ class PeerTlsTest {
                         TlsFiles.in(files),
                         TlsFiles.in(files),
                         name,
-                        claims.hosts().get(0),
-                        false),
+                        claims.hosts().get(0)),
                 new AccessPolicy(Map.of(), List.of()),
-                new NodeTls.Accepted(false, false, List.of("TLSv1.3")),
+                new NodeTls.Accepted(false, false, false, List.of("TLSv1.3")),
                 new PeerAdmission(Map.of(), List.of()),
                 new AuditTrail(
                         (type, fields) ->
@@ -118,6 +118,21 @@ class PeerTlsTest {
         assertThat(n4.met).isEmpty();
         assertThat(audited).contains("n2: connect as node n4");
         assertConnects(start(SampleMessages.N2, ofNode("n2")), n1);
+    }
+
+    @Test
+    void removedIdConnectsWithANewDiskOnlyToANodeWithoutALeader() throws IOException {
+        TestNode n1 = start(SampleMessages.N1, ofNode("n1"));
+        n1.configure(new Configuration(
+                Configuration.of(List.of(n1.member())).current(),
+                null,
+                List.of(new ReplicaId("n4", new UUID(1, 1))),
+                null));
+        TestNode n4 = start(N4, ofNode("n4"));
+        assertRefused(n4, n1, "n4 is not a member");
+        assertThat(n4.removed).isEmpty();
+        n1.loseLeader();
+        assertConnects(n4, n1);
     }
 
     @Test

@@ -48,7 +48,11 @@ public final class RaftdClient implements AutoCloseable {
         return connect(ClientOptions.of(endpoints));
     }
 
-    /** Works like {@link #connect(String)}, and logs in. A wrong login fails with DENIED. */
+    /**
+     * Works like {@link #connect(String)}, and logs in. A wrong login fails with DENIED, and so
+     * does one at another machine, which needs {@link ClientOptions#withTls} or
+     * {@link ClientOptions#withPlainPasswords}.
+     */
     public static RaftdClient connect(String endpoints, Login login) {
         return connect(ClientOptions.of(endpoints).withLogin(login));
     }

@@ -120,8 +120,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                                 .command("auth", "enable"),
                         Step.note("or restart " + id + " without --client-certs optional"));
             case CERTIFICATE_CONSTRAINT ->
-                List.of(Step.of("replace that certificate, then restart each node with"
-                        + " --enforce-ca-constraints"));
+                List.of(Step.of("replace that certificate before you upgrade " + id));
             case RELOAD_FAILED ->
                 List.of(
                         Step.of("correct the file (raftd check tests it), then send " + id

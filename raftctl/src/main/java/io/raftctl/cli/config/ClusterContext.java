@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the TLS settings that the file contains. The possible keys are {@code tls},
  *     {@code cacert}, {@code cert} and {@code key}. Each value is an absolute path, except that the
  *     value of {@code tls} may be {@code off}.
+ * @param plainIsMeant whether the file asks for connections without TLS, or only lacks TLS
  * @param color one of {@link #COLORS}, or null
  * @param production whether this is a production cluster. If so, the user must confirm a dangerous
  *     command by typing the context's name.
@@ -28,6 +29,7 @@ public record ClusterContext(
         Path file,
         List<String> endpoints,
         Map<String, String> tls,
+        boolean plainIsMeant,
         @Nullable String color,
         boolean production,
         @Nullable String user,

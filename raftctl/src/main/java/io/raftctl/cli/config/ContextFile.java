@@ -85,11 +85,13 @@ public final class ContextFile {
         if (passwordFile != null && user == null) {
             throw table.invalid("has a password-file, but no user", "add user = \"NAME\"");
         }
+        Map<String, String> tls = tls(table);
         return new ClusterContext(
                 name,
                 path,
                 endpoints.items(),
-                tls(table),
+                tls,
+                "off".equalsIgnoreCase(tls.get("tls")),
                 color != null ? color.text() : production ? "red" : null,
                 production,
                 user == null ? null : user.text(),

@@ -49,10 +49,21 @@ public final class NodeFile {
                         path,
                         new ArrayList<>(endpoints),
                         tls.isEmpty() ? Map.of("tls", "off") : tls,
+                        tls.isEmpty() && isKnownToBePlain(),
                         null,
                         false,
                         null,
                         null);
+    }
+
+    /**
+     * A running node lists {@code endpoints}, and all TLS files that it has. A configuration may
+     * leave those to the node's command line, so it must say {@code insecure}.
+     */
+    private boolean isKnownToBePlain() {
+        TomlValue insecure = root.get("insecure");
+        return root.get("endpoints") != null
+                || insecure != null && "true".equalsIgnoreCase(String.valueOf(insecure.content()));
     }
 
     /** Returns the files that the node has for raftctl, or else the node's own. */

@@ -195,6 +195,12 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** Closes the connection, and fails the open calls. */
+    /** Returns whether the connection stays on this machine. */
+    public boolean isLoopback() {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                && remote.getAddress().isLoopbackAddress();
+    }
+
     @Override
     public void close() {
         onLoop(() -> {

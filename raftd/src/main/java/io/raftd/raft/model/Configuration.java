@@ -190,6 +190,14 @@ public record Configuration(
         return all;
     }
 
+    /** Returns the ids of the removed replicas, without those that a member has again. */
+    public Set<String> removedIds() {
+        Set<String> ids = new TreeSet<>();
+        removed.forEach(replica -> ids.add(replica.node()));
+        members().forEach(m -> ids.remove(m.replica().node()));
+        return ids;
+    }
+
     public boolean isJoint() {
         return old != null;
     }

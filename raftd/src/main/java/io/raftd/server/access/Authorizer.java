@@ -24,7 +24,10 @@ import io.raftd.security.Rights;
 import io.raftd.security.Tokens;
 import io.raftd.tls.AccessRole;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -43,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A node that has had a newer copy, or has met a peer with one, does not go by its own.
  * </ul>
  *
- * Use this class only on the event loop.
+ * A node's certificate has no rights while its id is removed. Use this class only on the event
+ * loop.
  */
 public final class Authorizer {
     /** How long a request waits for the node to catch up, unless it is busy doing so. */
@@ -57,6 +61,11 @@ public final class Authorizer {
     private List<Wait> waits = new ArrayList<>();
     private Accounts announced = Accounts.NONE;
     private boolean choosingKey;
+
+    private Supplier<@Nullable Configuration> members = () -> null;
+    private @Nullable Configuration knownMembers;
+    private Set<String> removedIds = Set.of();
+    private Set<String> announcedRemovals = Set.of();
 
     /** The copy counts once it is {@link Accounts#restrictedAt} this revision or a later one. */
     private long expected;
@@ -79,7 +88,32 @@ public final class Authorizer {
     }
 
     public Caller identify(Credentials credentials) {
-        return callers.identify(credentials, accounts(), isBehind());
+        Caller caller = callers.identify(credentials, accounts(), isBehind());
+        return isRemoved(credentials) ? caller.asRemoved() : caller;
+    }
+
+    /** Sets the source of the node's configuration, which is asked for each request of a node. */
+    public void followMembers(Supplier<@Nullable Configuration> source) {
+        members = source;
+    }
+
+    private boolean isRemoved(Credentials credentials) {
+        return credentials.node() != null && removedIds().contains(credentials.node());
+    }
+
+    /**
+     * Returns the ids whose certificates have no rights. A removal counts before it is committed,
+     * because a node that has restarted does not know what is. The node's own id never counts: one
+     * that has been added again passes its old removal while it catches up.
+     */
+    private Set<String> removedIds() {
+        Configuration now = members.get();
+        if (!Objects.equals(now, knownMembers)) {
+            removedIds = new HashSet<>(now == null ? Set.of() : now.removedIds());
+            removedIds.remove(node.get().self().node());
+        }
+        knownMembers = now;
+        return removedIds;
     }
 
     /** Starts with the expected revision of the last run, and saves each change of it. */
@@ -112,7 +146,9 @@ public final class Authorizer {
     /** Returns the same caller with the rights that it has now. */
     public Caller refresh(Caller caller) {
         Accounts now = accounts();
-        return now == caller.accounts() && caller.provisional() == (now.restrictedAt() < expected)
+        return now == caller.accounts()
+                        && caller.provisional() == (now.restrictedAt() < expected)
+                        && caller.removed() == isRemoved(caller.credentials())
                 ? caller
                 : identify(caller.credentials());
     }
@@ -122,7 +158,7 @@ public final class Authorizer {
         Caller caller = refresh(known);
         if (rule.apply(caller) == null) {
             then.made(caller, null);
-        } else if (caller.credentials().fixedRights() != null) {
+        } else if (caller.credentials().fixedRights() != null && !caller.removed()) {
             decide(caller, rule, then);
         } else {
             catchUp(() -> decide(refresh(caller), rule, then));
@@ -195,7 +231,7 @@ public final class Authorizer {
 
     private void recheck(Caller before, Request request, Decision then) {
         Caller now = refresh(before);
-        if (now.accounts() == before.accounts() && !now.provisional()) {
+        if (now.accounts() == before.accounts() && !now.provisional() && !now.removed()) {
             then.made(now, null);
         } else {
             decide(now, caller -> Permissions.denial(caller, request), then);
@@ -233,7 +269,7 @@ public final class Authorizer {
         }
     }
 
-    /** Runs an action after each change of the users and roles, before any watch sends more. */
+    /** Runs an action after each change of rights, before any watch sends more. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
@@ -244,7 +280,8 @@ public final class Authorizer {
      */
     public void turn(long now) {
         Accounts accounts = accounts();
-        if (accounts != announced) {
+        if (accounts != announced || !removedIds().equals(announcedRemovals)) {
+            announcedRemovals = removedIds();
             announced = accounts;
             expect(accounts.restrictedAt());
             listeners.forEach(Runnable::run);

@@ -255,9 +255,6 @@ public final class StatusReport {
         if (tls.getOptionalCertificates() && !status.getCoordination().getAuthentication()) {
             status.addAlarms(AlarmCode.ACCEPTS_ANONYMOUS.word());
         }
-        if (!tls.getViolation().isEmpty()) {
-            status.addAlarms(AlarmCode.CERTIFICATE_CONSTRAINT.word());
-        }
         if (!tls.getFailedReload().isEmpty()) {
             status.addAlarms(AlarmCode.RELOAD_FAILED.word());
         }

@@ -28,7 +28,7 @@ class ClientTableTest {
     private static Caller at(int host, boolean forwards) {
         return new Callers()
                 .identify(
-                        new Credentials("host" + host, false, null, null, forwards, null),
+                        new Credentials("host" + host, false, null, null, forwards, false, null),
                         Accounts.NONE,
                         false);
     }

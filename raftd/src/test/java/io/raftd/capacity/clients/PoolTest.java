@@ -28,7 +28,7 @@ class PoolTest {
     }
 
     private static Credentials plain(String host) {
-        return new Credentials(host, false, null, null, false, null);
+        return new Credentials(host, false, null, null, false, false, null);
     }
 
     private static Credentials caller(String name, AccessRole role, String host) {
@@ -37,8 +37,9 @@ class PoolTest {
         return new Credentials(
                 host,
                 true,
-                new Credentials.Certified(certificate, Rights.of(role)),
+                new Credentials.Certified(certificate, null, Rights.of(role)),
                 null,
+                false,
                 false,
                 null);
     }
@@ -169,7 +170,7 @@ class PoolTest {
         connect(caller("db", AccessRole.WRITER, "db"), 10);
         Credentials.Certified web = caller("web", AccessRole.WRITER).certificate();
         for (int i = 0; i < 100; i++) {
-            connect(new Credentials("web" + i, true, web, null, false, null), 1);
+            connect(new Credentials("web" + i, true, web, null, false, false, null), 1);
         }
         assertThat(closed).isEmpty();
         assertThat(connections.usage().getLargest()).isEqualTo("certificate 'web'");

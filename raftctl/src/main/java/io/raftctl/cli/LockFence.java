@@ -1,0 +1,168 @@
+package io.raftctl.cli;
+
+import com.google.protobuf.ByteString;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.client.api.Bytes;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.keys.LockKeys;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.Fence;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prevents a job from writing after it has lost its lock. {@code raftctl lock} runs a job and
+ * identifies the lock in environment variables. When the job calls raftctl to write a key, this
+ * class adds the lock's key and token to the request. This addition is called a fence. The cluster
+ * refuses a fenced write once the lock is lost.
+ *
+ * <p>{@link Clients} guards each {@link ClusterClient}. A verb that writes in another way asks for
+ * the fence itself.
+ */
+public final class LockFence {
+    private static final String VARIABLE = "RAFTCTL_LOCK_FENCE";
+
+    private final Map<String, String> environment;
+    private volatile boolean off;
+
+    LockFence(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    /** Declares {@code --no-fence}, which every verb that writes keys has. */
+    public void describe(Syntax syntax) {
+        syntax.option("--no-fence")
+                .about("when run by raftctl lock, write even if the lock has been lost")
+                .flag(on -> off = on);
+    }
+
+    /** Fences the client's writes of keys, which then throw if the lock is lost. */
+    void guard(ClusterClient client) {
+        if (environment.containsKey(VARIABLE)) {
+            client.intercept((request, send) -> {
+                Fence fence = writesKeys(request) ? at(client) : null;
+                if (fence == null) {
+                    return send.apply(request);
+                }
+                Outcome outcome = send.apply(request.toBuilder().setFence(fence).build());
+                if (isLost(outcome)) {
+                    throw lost();
+                }
+                // A restore replaces the lock too, and must still take its last steps.
+                if (outcome.ok() && request.getRestore().hasCommit()) {
+                    off = true;
+                }
+                return outcome;
+            });
+        }
+    }
+
+    /** The steps of a restore before its commit change no key, and neither does a new lease. */
+    private static boolean writesKeys(Request request) {
+        return switch (request.getOpCase()) {
+            case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> true;
+            case TXN -> Txns.writes(request.getTxn());
+            case LEASE -> request.getLease().hasRevoke();
+            case HISTORY -> request.getHistory().hasCompact();
+            case RESTORE ->
+                request.getRestore().hasCommit() || request.getRestore().hasAdvance();
+            default -> false;
+        };
+    }
+
+    /** Returns the fence for writes to the client's cluster, or null if they need none. */
+    public @Nullable Fence at(ClusterClient client) {
+        Holder holder = holder();
+        return holder == null || holder.isForeignTo(client) ? null : holder.fence;
+    }
+
+    /** Returns the client with a fence, if it needs one. It must have reached its cluster. */
+    public RaftdClient around(RaftdClient client) {
+        Holder holder = holder();
+        return holder == null || !holder.cluster.equals(client.cluster().orElseThrow())
+                ? client
+                : client.fenced(
+                        Bytes.of(holder.fence.getKey().toStringUtf8()), holder.fence.getToken());
+    }
+
+    /**
+     * Throws if the lock is lost. This is for a write that cannot carry a fence, and the lock may
+     * still be lost before that write arrives.
+     */
+    public void check(ClusterClient client) {
+        Fence fence = at(client);
+        if (fence != null) {
+            Txn.Builder held = Txn.newBuilder();
+            held.addComparesBuilder()
+                    .setKeys(KeySpan.newBuilder().setKey(fence.getKey()))
+                    .setTarget(Txn.Compare.Target.CREATE_REVISION)
+                    .setRelation(Txn.Compare.Relation.EQUAL)
+                    .setNumber(fence.getToken());
+            Outcome outcome =
+                    client.call(Request.newBuilder().setTxn(held).build(), ByteString.EMPTY);
+            if (Failure.check(outcome).response().getTxn().hasFailedCompare()) {
+                throw lost();
+            }
+        }
+    }
+
+    /** Returns whether the cluster has refused a fenced write. */
+    public static boolean isLost(Outcome outcome) {
+        return outcome.response().getRejection().getCause() == Rejection.Cause.LOCK_LOST;
+    }
+
+    /** Returns the error of a write that the fence has stopped. */
+    public Failure lost() {
+        Holder holder = Objects.requireNonNull(holder());
+        return new Failure(
+                        ErrorCode.COMPARE_FAILED,
+                        "nothing written: lock '" + holder.lock + "' is no longer held with token "
+                                + holder.fence.getToken())
+                .withNext("stop this job, or add --no-fence to write without the lock");
+    }
+
+    private @Nullable Holder holder() {
+        String lock = environment.getOrDefault("RAFTCTL_LOCK", "");
+        String token = environment.getOrDefault("RAFTCTL_LOCK_TOKEN", "");
+        String place = environment.getOrDefault(VARIABLE, "");
+        if (off || lock.isEmpty() || token.isEmpty() || place.isEmpty()) {
+            return null;
+        }
+        int colon = place.indexOf(':');
+        try {
+            long lease = Long.parseUnsignedLong(place.substring(colon + 1), 16);
+            Fence fence = Fence.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(LockKeys.key(lock, lease)))
+                    .setToken(Long.parseLong(token))
+                    .build();
+            return new Holder(lock, UUID.fromString(place.substring(0, Math.max(0, colon))), fence);
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage("the variables of lock '" + lock + "' are invalid")
+                    .withDetails(List.of("RAFTCTL_LOCK_TOKEN=" + token, VARIABLE + "=" + place))
+                    .withNext("leave them as raftctl lock has set them, or add --no-fence");
+        }
+    }
+
+    private record Holder(String lock, UUID cluster, Fence fence) {
+        /**
+         * Returns true if the client is connected to a different cluster from the one that holds
+         * the lock. A different cluster cannot check the lock.
+         */
+        boolean isForeignTo(ClusterClient client) {
+            if (client.cluster() == null) {
+                Failure.check(client.barrier());
+            }
+            UUID found = client.cluster();
+            return found != null && !found.equals(cluster);
+        }
+    }
+}
