@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,10 +100,10 @@ class WrongFileTest {
     @Test
     void exportIsNoValidInputUntilItHasEnded() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        StringBuffer halfway = new StringBuffer();
+        List<String> halfway = new CopyOnWriteArrayList<>();
         cluster.on(OpCase.TXN, (node, request, body) -> {
             if (out.size() > 0) {
-                halfway.append(out.toString(UTF_8));
+                halfway.add(out.toString(UTF_8));
                 return Answer.failed(ErrorCode.FAILED, "no second page");
             }
             Response.Builder page = Response.newBuilder();
@@ -115,7 +116,7 @@ class WrongFileTest {
         });
         assertThat(cluster.cli().run(out, "kv", "export").exit()).isEqualTo(1);
         assertRefused(out.toString(UTF_8));
-        assertThat(cluster.cli().stdin(halfway.toString()).run("kv", "import").exit())
+        assertThat(cluster.cli().stdin(halfway.get(0)).run("kv", "import").exit())
                 .isEqualTo(2);
     }
 
