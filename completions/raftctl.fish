@@ -1048,7 +1048,7 @@ function __raftctl_options
             printf '%s\t%s\n' --data-dir 'save the whole log of the stopped node with this data directory'
             printf '%s\t%s\n' --before 'save the keys as they were just before this entry of \'raftctl log show\''
             printf '%s\t%s\n' --at 'save the keys as they were at this time of the leader\'s clock, such as 10:41 (UTC), 19:41+09:00, -15m or 2026-01-31T12:00:00Z'
-            printf '%s\t%s\n' --overwrite 'replace FILE if it exists; the backup of another cluster is kept as FILE.ID'
+            printf '%s\t%s\n' --overwrite 'replace FILE if it exists, but keep another cluster\'s as FILE.ID'
             printf '%s\t%s\n' --dry-run 'with DIR/: show which old backups would be deleted, and save nothing'
             printf '%s\t%s\n' --stall-timeout 'fail after this long without progress (default 30s); the total time is unlimited unless you give --timeout'
         case 'snapshot diff'

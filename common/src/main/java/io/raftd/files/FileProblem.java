@@ -46,9 +46,9 @@ public final class FileProblem {
 
     /** Returns whether the file system does not offer the operation, at least to this user. */
     static boolean isUnavailable(IOException e) {
-        return reason(e)
-                .matches(
-                        "Invalid argument|Permission denied|.*[Nn]ot (supported|implemented|permitted)");
+        String reason = reason(e);
+        return reason.matches("Invalid argument|Permission denied")
+                || reason.matches(".*[Nn]ot (supported|implemented|permitted)");
     }
 
     /**

@@ -14,7 +14,6 @@ import io.raftctl.output.Text;
 import io.raftd.files.ByteMeters;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.text.ShellWord;
 import io.raftd.text.Step;
 import java.io.IOException;
@@ -148,11 +147,11 @@ public record SavedBackup(
     private boolean isOlderThan(SavedBackup intact) {
         Contents other = Objects.requireNonNull(intact.contents);
         try {
-            SnapshotHeader header = Files.isReadable(file) ? SnapshotFile.header(file) : null;
+            SnapshotFile.Header header = Files.isReadable(file) ? SnapshotFile.header(file) : null;
             if (header != null) {
-                return header.cluster().toString().equals(other.clusterId())
-                        ? header.point().index() <= other.index()
-                        : header.point().wallTimeMs() < other.timeMs();
+                return header.clusterId().equals(other.clusterId())
+                        ? header.index() <= other.index()
+                        : header.timeMs() < other.timeMs();
             }
             if (isDated(file) && isDated(intact.file)) {
                 return file.compareTo(intact.file) < 0;

@@ -34,6 +34,9 @@ public final class LockFence {
     private final Map<String, String> environment;
     private volatile boolean off;
 
+    /** Whether a restore is committed. Its last step must not report that nothing was written. */
+    private volatile boolean restored;
+
     LockFence(Map<String, String> environment) {
         this.environment = environment;
     }
@@ -49,7 +52,8 @@ public final class LockFence {
     void guard(ClusterClient client) {
         if (environment.containsKey(VARIABLE)) {
             client.intercept((request, send) -> {
-                Fence fence = writesKeys(request) ? at(client) : null;
+                boolean exempt = restored && request.hasRestore();
+                Fence fence = writesKeys(request) && !exempt ? at(client) : null;
                 if (fence == null) {
                     return send.apply(request);
                 }
@@ -57,9 +61,8 @@ public final class LockFence {
                 if (isLost(outcome)) {
                     throw lost();
                 }
-                // A restore replaces the lock too, and must still take its last steps.
                 if (outcome.ok() && request.getRestore().hasCommit()) {
-                    off = true;
+                    restored = true;
                 }
                 return outcome;
             });

@@ -46,7 +46,8 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 "Import keys from a file of JSON lines",
                 "Each line is an object with 'key' and 'value', or with 'keyBase64' and"
                         + " 'valueBase64'. With 'expiresAt', the key expires at that time. Other"
-                        + " fields than those of 'raftctl kv export' are refused. The whole file is checked before the first write. The"
+                        + " fields than those of 'raftctl kv export' are refused."
+                        + " The whole file is checked before the first write. The"
                         + " command asks for confirmation before it replaces a value. It never"
                         + " deletes a key. If a key is repeated, its last line counts.",
                 "A large file is imported in several writes. If the import stops partway,"

@@ -6,6 +6,9 @@ import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.KeyPermission;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,8 +91,22 @@ public final class RestoreSource {
         return contents;
     }
 
-    public Accounts accounts() {
-        return verified.accounts();
+    /** Returns the users, with the hashes of their passwords, and the roles. */
+    public AccountList accounts() {
+        Accounts saved = verified.accounts();
+        AccountList.Builder list = AccountList.newBuilder().setEnabled(saved.isEnabled());
+        saved.users()
+                .forEach((name, user) -> list.addUsersBuilder()
+                        .setName(name)
+                        .addAllRoles(user.roles())
+                        .setPasswordHash(user.hash()));
+        saved.roles().forEach((name, permissions) -> {
+            AccountList.Role.Builder role = list.addRolesBuilder().setName(name);
+            permissions.forEach(each -> role.addPermissionsBuilder()
+                    .setType(KeyPermission.Type.valueOf(each.type().name()))
+                    .setKeys(Txns.span(each.keys())));
+        });
+        return list.build();
     }
 
     /** Returns the number of keys to restore. */

@@ -35,6 +35,9 @@ public final class SnapshotFile {
 
     private static final String ANOTHER_COPY = "copy the file again, or use another backup";
 
+    /** What the start of a file says. The fields are those of {@link Contents}. */
+    public record Header(String clusterId, long index, long timeMs) {}
+
     /** A member of the cluster at the snapshot's index. */
     public record MemberInfo(String id, String address, String diskId, boolean voter) {}
 
@@ -134,9 +137,13 @@ public final class SnapshotFile {
     }
 
     /** Returns the header of a file, or null if it does not start with a valid one. */
-    public static @Nullable SnapshotHeader header(Path file) throws IOException {
+    public static @Nullable Header header(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new SnapshotReader(in).header();
+            SnapshotHeader header = new SnapshotReader(in).header();
+            return new Header(
+                    header.cluster().toString(),
+                    header.point().index(),
+                    header.point().wallTimeMs());
         } catch (DamagedSnapshotException e) {
             return null;
         }

@@ -3,13 +3,10 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.Store;
-import io.raftd.accounts.Accounts;
-import io.raftd.accounts.Permission;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Login;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthChange;
 import io.raftd.protocol.wire.AuthChange.Action;
@@ -51,24 +48,29 @@ final class AccountCopy {
     }
 
     /** Copies the accounts, and returns the result of {@code restore}, which gets an admin. */
-    long around(Accounts saved, ToLongFunction<ClusterClient> restore) {
+    long around(AccountList saved, ToLongFunction<ClusterClient> restore) {
+        globals.fence().check(client);
         addUser(
-                change(Action.ADD_USER).setUser(TEMPORARY_USER).setPassword(login.password()),
+                change(Action.ADD_USER)
+                        .setUser(TEMPORARY_USER)
+                        .setPassword(saved.getEnabled() ? login.password() : ""),
                 List.of());
         globals.invocation().changed();
-        saved.roles().forEach(this::addRole);
-        saved.users().forEach((name, user) -> {
-            if (!name.equals(TEMPORARY_USER)) {
+        saved.getRolesList().forEach(this::addRole);
+        for (AccountList.User user : saved.getUsersList()) {
+            if (!user.getName().equals(TEMPORARY_USER)) {
                 addUser(
-                        change(Action.ADD_USER).setUser(name).setPasswordHash(user.hash()),
-                        user.roles());
+                        change(Action.ADD_USER)
+                                .setUser(user.getName())
+                                .setPasswordHash(user.getPasswordHash()),
+                        user.getRolesList());
             }
-        });
-        if (!saved.isEnabled()) {
+        }
+        if (!saved.getEnabled()) {
             deleteTemporaryUser(client);
             return restore.applyAsLong(client);
         }
-        apply(change(Action.GRANT_ROLE).setUser(TEMPORARY_USER).setRole(Accounts.ROOT));
+        apply(change(Action.GRANT_ROLE).setUser(TEMPORARY_USER).setRole("root"));
         Outcome enabled = send(client, change(Action.ENABLE));
         // If the answer is lost, the request is repeated, and then needs a login.
         if (enabled.code() != ErrorCode.DENIED) {
@@ -90,15 +92,11 @@ final class AccountCopy {
         }
     }
 
-    private void addRole(String name, List<Permission> permissions) {
-        deleteIfPresent(change(Action.DELETE_ROLE).setRole(name));
-        apply(change(Action.ADD_ROLE).setRole(name));
-        for (Permission each : permissions) {
-            apply(change(Action.GRANT_PERMISSION)
-                    .setRole(name)
-                    .setPermission(KeyPermission.newBuilder()
-                            .setType(KeyPermission.Type.valueOf(each.type().name()))
-                            .setKeys(Txns.span(each.keys()))));
+    private void addRole(AccountList.Role role) {
+        deleteIfPresent(change(Action.DELETE_ROLE).setRole(role.getName()));
+        apply(change(Action.ADD_ROLE).setRole(role.getName()));
+        for (KeyPermission each : role.getPermissionsList()) {
+            apply(change(Action.GRANT_PERMISSION).setRole(role.getName()).setPermission(each));
         }
     }
 

@@ -6,7 +6,6 @@ import io.raftctl.cli.OutputFiles;
 import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.files.AtomicFile;
-import io.raftd.storage.snapshot.SnapshotHeader;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +35,11 @@ final class BackupFile {
         String label = "unread";
         String kind = "unreadable file";
         if (Files.isReadable(target)) {
-            SnapshotHeader old = SnapshotFile.header(target);
-            if (old == null || old.cluster().toString().equals(cluster)) {
+            SnapshotFile.Header old = SnapshotFile.header(target);
+            if (old == null || old.clusterId().equals(cluster)) {
                 return;
             }
-            label = old.cluster().toString().substring(0, 8);
+            label = old.clusterId().substring(0, 8);
             kind = "backup of cluster " + label;
         }
         // Without the ending .snap, the file is not among the backups of its directory.

@@ -101,8 +101,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 .takes(Path.class, value -> dataDirectory = value);
         moment.describe(syntax);
         syntax.option("--overwrite")
-                .about(
-                        "replace FILE if it exists; the backup of another cluster is kept as FILE.ID")
+                .about("replace FILE if it exists, but keep another cluster's as FILE.ID")
                 .flag(on -> overwrite = on);
         SharedOptions.dryRun(syntax)
                 .about("with DIR/: show which old backups would be deleted, and save nothing")
