@@ -118,9 +118,12 @@ public record Protection(Map<String, String> entries) {
 
     /** Explains the result of {@link #missingIn}. */
     public static Advice notInEffect(String node, List<String> missing, Path data) {
+        String directory = " --data " + ShellWord.of(data);
         return Advice.of(
                 node + " still runs without the new setting of " + Phrases.and(missing),
-                "raftd stop --data " + ShellWord.of(data) + ", and start it again");
+                List.of("deny", "roles").containsAll(missing)
+                        ? "raftd reload" + directory
+                        : "raftd stop" + directory + ", and start it again");
     }
 
     /** A file may have been named through different links. */

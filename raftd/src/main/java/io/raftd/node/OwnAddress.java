@@ -42,12 +42,12 @@ final class OwnAddress {
         return raft.configuration().member(raft.self());
     }
 
-    /** Returns the answer to a request that needs a leader, while the node knows none. */
-    Refusal noLeader() {
+    /** Returns the answer to a request that needs a leader, and has found none. */
+    Refusal noLeader(String usualCause) {
         String address = unrecorded();
         Member recorded = recorded();
         if (address == null || recorded == null) {
-            return new Refusal(Refusal.Reason.NO_LEADER, "no leader");
+            return new Refusal(Refusal.Reason.NO_LEADER, usualCause);
         }
         String id = raft.self().node();
         return new Refusal(

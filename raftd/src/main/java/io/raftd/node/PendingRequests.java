@@ -184,7 +184,7 @@ final class PendingRequests {
     Refusal notLeader() {
         ReplicaId leader = raft.leader();
         if (leader == null) {
-            return address.noLeader();
+            return address.noLeader("no leader");
         }
         Member member = raft.configuration().member(leader);
         return raft.roleName() == RoleName.LEADER
@@ -318,7 +318,7 @@ final class PendingRequests {
                     "read " + grant.read() + " was granted but never asked for");
         }
         if (grant.index() == null) {
-            Refusal refusal = new Refusal(Reason.NO_LEADER, "no quorum to confirm the read");
+            Refusal refusal = address.noLeader("no quorum to confirm the read");
             batch.forEach(r -> r.reply().refused(refusal));
             unanswered -= batch.size();
         } else {
