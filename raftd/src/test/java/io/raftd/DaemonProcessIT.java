@@ -132,7 +132,7 @@ class DaemonProcessIT {
         DaemonProcess first = start(arguments).awaitReady();
         assertThat(first.out())
                 .matches("raftd ready id=n1 listen=127.0.0.1:" + port
-                        + " state=forming cluster=none version=\\S+\n");
+                        + " state=member cluster=\\S+ version=\\S+\n");
         await().atMost(DaemonProcess.SOON).until(() -> Files.exists(ready));
         assertThat(ready).hasContent(first.out().strip());
         assertThat(pid).hasContent(Long.toString(first.pid()));
