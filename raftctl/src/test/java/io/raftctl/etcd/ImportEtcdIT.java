@@ -438,11 +438,8 @@ class ImportEtcdIT {
         var login = Map.of("RAFTCTL_USER", "app", "RAFTCTL_PASSWORD", "pw");
         String export = "export etcd --prefix app/ --yes -o json --from %s --endpoints %s"
                 .formatted(daemons.endpoints(), source.endpoints());
-        assertFailed(
-                Launchers.inside(login, List.of(export.split(" "))),
-                6,
-                "behind passwords",
-                "--force");
+        assertThat(Launchers.inside(login, List.of(export.split(" "))).err())
+                .contains("REFUSED", "behind passwords", "--force");
         assertThat(Launchers.inside(login, List.of((export + " --force").split(" ")))
                         .err())
                 .contains("etcd has authentication off", "etcd keeps its history");

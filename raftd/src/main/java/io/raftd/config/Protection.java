@@ -46,10 +46,6 @@ public record Protection(Map<String, String> entries) {
         }
         addIf(entries, Setting.ACCEPT_PLAIN, !plain);
         addIf(entries, Setting.CLIENT_CERTS, !anonymous);
-        addIf(
-                entries,
-                Setting.ENFORCE_CA_CONSTRAINTS,
-                tls && options.isOn(Setting.ENFORCE_CA_CONSTRAINTS));
         addIf(entries, Setting.INSECURE, !options.isOn(Setting.INSECURE) || !plain && !anonymous);
         addIf(entries, Setting.ETCD, !options.isOn(Setting.ETCD));
         addIf(
