@@ -1,7 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftctl.cli.CodedException;
-import io.raftctl.cli.DelayedProgress;
+import io.raftd.files.ByteMeters;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -26,24 +27,23 @@ import java.util.function.Predicate;
  */
 public final class PastVerifier {
     private final ArchiveSource source;
-    private final DelayedProgress progress;
+    private final ByteMeters progress;
 
     /** The checksum that the entry after each snapshot must continue, by the snapshot's index. */
     private final Map<Long, Integer> chains = new HashMap<>();
 
-    private PastVerifier(ArchiveSource source, DelayedProgress progress) {
+    private PastVerifier(ArchiveSource source, ByteMeters progress) {
         this.source = source;
         this.progress = progress;
     }
 
     /** Verifies all snapshots of a running node, and its entries before {@code logStart}. */
-    public static void verify(ArchiveSource source, long logStart, DelayedProgress progress) {
+    public static void verify(ArchiveSource source, long logStart, ByteMeters progress) {
         new PastVerifier(source, progress).verify(logStart, snapshot -> true);
     }
 
     /** Verifies the archive of a stopped node, whose other files {@code checked} describes. */
-    public static void verify(
-            Path directory, StoppedNode.Contents checked, DelayedProgress progress) {
+    public static void verify(Path directory, StoppedNode.Contents checked, ByteMeters progress) {
         String node = checked.node();
         if (node == null || checked.segments().isEmpty() || !StoppedArchive.exists(directory)) {
             return;
@@ -78,10 +78,14 @@ public final class PastVerifier {
     }
 
     private void verify(SnapshotInfo base, boolean newest) {
-        String text = "Verifying the snapshot at index " + base.getIndex();
+        LongConsumer meter = progress.begin(
+                "Verifying the snapshot at index " + base.getIndex(), base.getBytes());
+        long[] done = {0};
         try {
-            int chain = SnapshotPages.open(
-                            source, base, bytes -> progress.show(bytes, base.getBytes(), text))
+            int chain = SnapshotPages.open(source, base, bytes -> {
+                        meter.accept(bytes - done[0]);
+                        done[0] = bytes;
+                    })
                     .end()
                     .point()
                     .chain();
@@ -106,10 +110,9 @@ public final class PastVerifier {
     }
 
     private void verifyEntries(long first, long last) {
+        LongConsumer meter = progress.begin("Verifying the archive", ByteMeters.UNKNOWN);
         Entry before = null;
         for (long next = first; next <= last; ) {
-            progress.show(
-                    next - first, last - first, "Verifying archived entry " + next + " of " + last);
             List<Entry> page = page(next);
             for (Entry entry : page) {
                 Integer chain = chains.get(entry.index() - 1);
@@ -119,6 +122,7 @@ public final class PastVerifier {
                             + " does not continue the archived file before it");
                 }
                 before = entry;
+                meter.accept(entry.length());
             }
             before = page.isEmpty() ? null : before;
             next = before == null ? source.reach().getFirstIndex() : before.index() + 1;

@@ -270,7 +270,7 @@ class LayeringTest {
             Map.entry(MEMBER, Set.of(INSPECT)),
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
-            Map.entry(LOG, Set.of(OFFLINE)),
+            Map.entry(LOG, Set.of(OFFLINE, BACKUP)),
             Map.entry("io.raftctl.undo", Set.of(OFFLINE, BACKUP)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
