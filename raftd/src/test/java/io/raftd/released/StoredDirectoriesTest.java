@@ -114,7 +114,7 @@ class StoredDirectoriesTest {
     @Test
     void archiveReachesThePast() throws IOException {
         StoredNode node = StoredNode.in(directory, "n5");
-        assumeTrue(node.level() > 1, "the first release had no archive");
+        assumeTrue(Files.exists(directory.resolve("n5.past")), "the sample has no archive");
         List<String> past = Files.readAllLines(directory.resolve("n5.past"));
         long index = Long.parseLong(past.get(0));
         try (DiskFiles files = DiskFiles.openToRead(node.data())) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -32,12 +33,16 @@ record StoredNode(String id, Path data, Properties facts, List<String> keys) {
     }
 
     static void unpack(String sample, Path directory) throws IOException {
+        unpack(sample, directory, name -> true);
+    }
+
+    static void unpack(String sample, Path directory, Predicate<String> wanted) throws IOException {
         try (ZipInputStream zip =
                 new ZipInputStream(Files.newInputStream(SAMPLES.resolve(sample)))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path path = directory.resolve(entry.getName());
                 Files.createDirectories(entry.isDirectory() ? path : path.resolveSibling(""));
-                if (!entry.isDirectory()) {
+                if (!entry.isDirectory() && wanted.test(entry.getName())) {
                     Files.write(path, zip.readAllBytes());
                 }
             }
