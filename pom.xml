@@ -74,7 +74,7 @@
     <skipChecks>false</skipChecks>
     <maven.test.skip>${skipChecks}</maven.test.skip>
     <skipUnitTests>${maven.test.skip}</skipUnitTests>
-    <!-- Where the suite "upgrade" keeps the builds of the earlier releases. -->
+    <!-- Where the suite "upgrade" keeps the build of the last release. -->
     <released>${maven.multiModuleProjectDirectory}/target/released</released>
     <!-- The tags of the proofs that are suites of their own. -->
     <long.proofs>etcd|gate|load|monitoring|mutants|packages|sizes|soak|upgrade</long.proofs>

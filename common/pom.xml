@@ -107,7 +107,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Builds the earlier releases for the suite "upgrade", and compares their client libraries with this one. -->
+      <!-- Builds the last release for the suite "upgrade", and compares its client library with this one. -->
       <id>upgrade-suite</id>
       <activation>
         <property>

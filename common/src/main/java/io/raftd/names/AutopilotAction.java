@@ -12,6 +12,7 @@ public enum AutopilotAction implements Named {
     MOVE("store the address of %s", "stored the address of %s"),
     REBUILD("let %s rebuild its log", "let %s rebuild its log"),
     SET_ASIDE("set the files of %s aside", "set the files of %s aside"),
+    /** Only stored journals have this action. */
     RAISE_LEVEL("raise the feature level", "raised the feature level"),
     UNKNOWN("act on %s", "acted on %s");
 

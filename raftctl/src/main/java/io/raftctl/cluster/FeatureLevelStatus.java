@@ -5,9 +5,9 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.kv.command.Proposal;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Status.Laggard;
+import io.raftd.raft.model.Configuration;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.List;
@@ -19,13 +19,10 @@ import org.jspecify.annotations.Nullable;
  * determines which features the cluster may use. The output shows the current level, the highest
  * possible level, and the members that prevent a higher level.
  *
- * @param node the status to report from, or null if no reachable node supports feature levels
+ * @param node the status to report from, or null if no member has answered
  */
 public record FeatureLevelStatus(@Nullable Status node) {
-    /**
-     * Uses the leader's status if it includes a feature level, and otherwise another member's
-     * status. During an upgrade, the leader may still run an older raftd that reports no level.
-     */
+    /** Uses the leader's status, or else another member's. A node without data has no level. */
     public static FeatureLevelStatus of(ClusterView view) {
         return new FeatureLevelStatus(
                 Stream.concat(Stream.ofNullable(view.leaderNode()), view.members().stream())
@@ -38,30 +35,8 @@ public record FeatureLevelStatus(@Nullable Status node) {
     /** Returns whether all members support a level that only an operator can turn on. */
     public boolean awaitsOperator() {
         return node != null
-                && node.getAutomaticFeatureLevel() > 0
                 && node.getMaxFeatureLevel()
-                        > Math.max(node.getFeatureLevel(), node.getAutomaticFeatureLevel());
-    }
-
-    /** Returns the command that makes the log name the callers, or null if none is due. */
-    public @Nullable Step stepToRecordCallers() {
-        if (node == null
-                || node.getFeatureLevel() >= Proposal.CALLER_LEVEL
-                || node.getMaxFeatureLevel() < Proposal.CALLER_LEVEL) {
-            return null;
-        }
-        return historyBringsCallers()
-                ? Step.run("kv", "history", "--enable")
-                : Step.run("feature-level", "raise");
-    }
-
-    /** Returns whether the log names no callers, but would once the history is enabled. */
-    public boolean historyBringsCallers() {
-        return node != null
-                && node.getCoordination().getHistoryLimitBytes() == 0
-                && node.getFeatureLevel() < Proposal.CALLER_LEVEL
-                && Math.min(node.getMaxFeatureLevel(), node.getAutomaticFeatureLevel())
-                        >= Proposal.CALLER_LEVEL;
+                        > Math.max(node.getFeatureLevel(), Configuration.BASE_LEVEL);
     }
 
     /**

@@ -193,8 +193,6 @@ public enum FindingCode {
     JOURNAL_FLAWED(warning()),
     /** The nodes were upgraded, but the cluster has not been told to use the newer data formats. */
     FEATURE_LEVEL(note()),
-    /** The cluster has not begun to keep a history of changes. */
-    NO_HISTORY(note()),
     /** Authentication is on, but the nodes do not use TLS. */
     PLAIN_PASSWORDS(note()),
     /**

@@ -402,11 +402,7 @@ final class ReasonFinding {
     }
 
     Finding historyShort() {
-        return advising(
-                        Step.of("give all nodes more free disk space"),
-                        Step.note("below feature level 4, the heap limits it too:")
-                                .command("feature-level", "raise"))
-                .suggesting(WIDE_STATUS);
+        return advising(Step.of("give all nodes more free disk space")).suggesting(WIDE_STATUS);
     }
 
     Finding snapshotDamaged() {

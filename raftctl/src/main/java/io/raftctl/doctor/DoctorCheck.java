@@ -27,7 +27,6 @@ interface DoctorCheck {
             Map.entry("limits", new BudgetCheck()),
             Map.entry("disks", new DiskCheck()),
             Map.entry("archives", new ArchiveCheck()),
-            Map.entry("changes", new HistoryCheck()),
             Map.entry("writes", new SlowWriteCheck()),
             Map.entry("clocks", new ClockCheck()),
             Map.entry("journals", new JournalCheck()),

@@ -36,19 +36,12 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                 "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
                         + " back the history reaches. The exit code is 7 if the history has no"
                         + " change of the key.",
-                "INDEX is the log entry that made the change, which 'raftctl undo' takes.",
-                "A cluster keeps no history at first. The history starts when you give"
-                        + " --enable, or when a client first uses a watch, a lock, a transaction"
-                        + " or an expiring key. From then on, 'raftctl log show' also names the"
-                        + " caller of each write.",
-                "Starting the history raises the feature level, so older releases may be unable"
-                        + " to join. An upgraded cluster may name the callers only after 'raftctl"
-                        + " feature-level raise'.");
+                "INDEX is the log entry that made the change, which 'raftctl undo' takes.");
         syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--enable")
-                .about("begin to keep the changes of all keys, and the callers' names")
+                .about("make sure that the history is on, as it is by default")
                 .flag(on -> enable = on);
-        syntax.examples("raftctl kv history greeting", "raftctl kv history --enable");
+        syntax.examples("raftctl kv history greeting", "raftctl kv history greeting -o json");
     }
 
     @Override

@@ -3,12 +3,10 @@ package io.raftctl.log;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.SharedOptions;
-import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedTime;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterLog;
-import io.raftctl.cluster.FeatureLevelStatus;
 import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.LogTimes;
@@ -261,7 +259,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         rows.next = first;
         print(log, rows, end, stats);
         rows.catchUp();
-        explainMissingCallers(rows, status);
+        explainMissingCallers(rows);
         LogFailover failover = new LogFailover(globals(), log);
         while (follow) {
             globals().pause(INTERVAL);
@@ -271,7 +269,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 failover.read(current -> printNews(current, rows, status));
             }
             rows.flush();
-            explainMissingCallers(rows, status);
+            explainMissingCallers(rows);
         }
         rows.listing.end();
         if (since == null || first == oldest) {
@@ -279,23 +277,14 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Explains writes without a caller, once. The status is null for a stopped node. */
-    private void explainMissingCallers(Rows rows, @Nullable Status status) {
+    /** Explains writes without a caller, once. Older releases did not always record one. */
+    private void explainMissingCallers(Rows rows) {
         if (!rows.lacksCaller || saidThatCallersLack) {
             return;
         }
         saidThatCallersLack = true;
         if (!by.isEmpty()) {
             globals().say("Some entries name no caller, so --by finds them only by their session");
-        }
-        FeatureLevelStatus level = new FeatureLevelStatus(status);
-        Step record = level.stepToRecordCallers();
-        if (record != null
-                && (!by.isEmpty()
-                        || level.awaitsOperator() && !globals().format().isJson())) {
-            globals()
-                    .say("Callers are not recorded yet; to record them: "
-                            + SuggestedCommands.of(globals()).address(record));
         }
     }
 
@@ -407,7 +396,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 StoppedNode.read(directory, globals().delayedProgress(), rows.decoder, show);
         rows.catchUp();
         rows.listing.end();
-        explainMissingCallers(rows, null);
+        explainMissingCallers(rows);
         if (start.index == begin()) {
             sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
         }

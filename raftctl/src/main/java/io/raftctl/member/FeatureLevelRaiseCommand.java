@@ -13,9 +13,6 @@ import java.util.concurrent.Callable;
 
 /** {@code raftctl feature-level raise} takes an upgraded cluster to the newest feature level. */
 final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
-    /** A node that supports less does not know this command. */
-    private static final int OLDEST = 3;
-
     private static final int NEWEST = Configuration.NEWEST_LEVEL;
 
     private static final String FINAL = "Releases that do not support it can never join again.";
@@ -26,12 +23,9 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Raise the feature level, which cannot be undone",
-                "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Level 4"
-                        + " brings users, exact imports, the autopilot, a longer history and"
-                        + " callers' names in the log. Level 5 makes the history's files smaller."
-                        + " Every member must support it. " + FINAL,
-                "Run this to finish an upgrade. A new cluster rises by itself when a feature"
-                        + " needs it.");
+                "A release with new data formats uses them only after this command, so that you can"
+                        + " go back until then. Every member must support the level. " + FINAL,
+                "Run this when 'raftctl status' asks for it after an upgrade.");
         options.describe(syntax);
         syntax.examples("raftctl feature-level raise --dry-run", "raftctl feature-level raise");
     }
@@ -56,7 +50,7 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
         Status status = FeatureLevelStatus.of(view).node();
         return status == null || status.getHeldBackByCount() > 0
                 ? NEWEST
-                : Math.max(OLDEST, Math.min(status.getMaxFeatureLevel(), NEWEST));
+                : Math.min(status.getMaxFeatureLevel(), NEWEST);
     }
 
     private void print(MembersChanged result, int level, boolean dryRun) {

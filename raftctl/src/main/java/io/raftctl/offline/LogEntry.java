@@ -132,8 +132,11 @@ public record LogEntry(
     }
 
     private static Content content(Proposal p) {
-        // The leader's own checks for expiry have no caller. A client's only starts the history.
-        boolean startsHistory = p.command() instanceof MvccCommand.Expire && p.caller().length > 0;
+        // A new cluster's first trim drops nothing. The leader's own checks for expiry have no
+        // caller, and a client's only starts the history.
+        boolean startsHistory =
+                p.command() instanceof MvccCommand.TrimHistory t && t.revision() == 0
+                        || p.command() instanceof MvccCommand.Expire && p.caller().length > 0;
         return new Content(
                 p.command().accept(CommandSummary.BRIEF),
                 startsHistory ? "start the history" : p.command().accept(CommandSummary.WITH_KEYS),
@@ -161,6 +164,7 @@ public record LogEntry(
         String current = summary(c.current());
         String lease = c.lease() == null ? "" : "lease " + c.lease().durationMs() + "ms; ";
         String level = c.featureLevel() == Configuration.FIRST_LEVEL
+                        || c.featureLevel() == Configuration.BASE_LEVEL
                 ? ""
                 : "feature level " + c.featureLevel() + "; ";
         return level + lease + (c.old() == null ? current : current + "; old " + summary(c.old()));

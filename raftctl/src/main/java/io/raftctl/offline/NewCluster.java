@@ -1,6 +1,5 @@
 package io.raftctl.offline;
 
-import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.file.DirectoryLayout;
@@ -99,7 +98,7 @@ public record NewCluster(String id, String disk) {
             throws IOException {
         SnapshotHeader header = source.header();
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
-        UUID cluster = ClusterIds.successor(UUID.randomUUID(), header.cluster());
+        UUID cluster = UUID.randomUUID();
         new RestoredCluster(self, address, cluster, header.cluster(), header.point())
                 .write(into, out -> source.writeState(bump, out), UUID::randomUUID);
         return new NewCluster(cluster.toString(), self.disk().toString());

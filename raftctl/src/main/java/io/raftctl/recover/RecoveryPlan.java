@@ -2,7 +2,6 @@ package io.raftctl.recover;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.recover.Survivor.MemberInfo;
-import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
@@ -250,8 +249,8 @@ record RecoveryPlan(
     String newClusterId() {
         String parent = chosen().replica().cluster();
         try {
-            return ClusterIds.successor(UUID.randomUUID(), UUID.fromString(parent))
-                    .toString();
+            UUID unused = UUID.fromString(parent);
+            return UUID.randomUUID().toString();
         } catch (IllegalArgumentException e) {
             throw Failure.usage("the survey of " + chosen().node() + " has the invalid clusterId '"
                             + parent + "'")

@@ -113,7 +113,7 @@ final class OnlineRestore {
         return new RestoreDocument(
                 file,
                 source,
-                RestoredAccounts.ofWhole(source.contents(), probe.client(), view),
+                RestoredAccounts.ofWhole(source.contents(), probe.client()),
                 cluster.toString(),
                 now.getKeys(),
                 now.getRevision(),

@@ -70,7 +70,7 @@ final class PrefixRestore {
         this.source = source;
         this.prefix = prefix;
         this.range = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
-        this.accounts = RestoredAccounts.ofPrefix(source.contents(), client);
+        this.accounts = RestoredAccounts.leftOut(source.contents(), client);
     }
 
     void run(RestoreGuard guard, boolean dryRun) {

@@ -42,7 +42,7 @@ record RestoreGuard(String file, Contents backup, boolean force) {
         }
         if (accounts.unprotected()) {
             reasons.add("the keys of " + file + " need a login, but would be open in this cluster");
-            next.add(accounts.remedy());
+            next.add("turn authentication on first: raftctl auth enable");
         }
         if (!reasons.isEmpty()) {
             next.add("to restore anyway, add --force");

@@ -5,50 +5,28 @@ import io.raftctl.cluster.Store;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.view.ClusterView;
-import io.raftd.kv.command.AccountChange;
-import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What a restore into a running cluster does with the users and roles of the backup.
  *
  * @param copied whether the cluster gets them
  * @param unprotected whether the backup has authentication on, and the cluster will not
- * @param remedy how to protect the keys in that case
  */
-record RestoredAccounts(Contents backup, boolean copied, boolean unprotected, String remedy) {
-    private static final String ENABLE = "turn authentication on first: raftctl auth enable";
-
+record RestoredAccounts(Contents backup, boolean copied, boolean unprotected) {
     /** Plans a whole restore, which copies the users into a cluster that has none. */
-    static RestoredAccounts ofWhole(Contents backup, ClusterClient client, ClusterView view) {
-        if (backup.users() + backup.roles() == 0 || AccountCopy.hasUsers(client)) {
-            return leftOut(backup, client, ENABLE);
-        }
-        boolean possible = view.nodes().stream()
-                .flatMap(node -> Stream.ofNullable(node.status()))
-                .anyMatch(status -> usableLevel(status) >= AccountChange.ACCOUNTS_LEVEL);
-        return possible
-                ? new RestoredAccounts(backup, true, false, "")
-                : leftOut(backup, client, "to restore its users too: raftctl feature-level raise");
+    static RestoredAccounts ofWhole(Contents backup, ClusterClient client) {
+        return backup.users() + backup.roles() == 0 || AccountCopy.hasUsers(client)
+                ? leftOut(backup, client)
+                : new RestoredAccounts(backup, true, false);
     }
 
-    static RestoredAccounts ofPrefix(Contents backup, ClusterClient client) {
-        return leftOut(backup, client, ENABLE);
-    }
-
-    private static RestoredAccounts leftOut(Contents backup, ClusterClient client, String remedy) {
+    /** Plans a restore that copies no users, such as that of a prefix. */
+    static RestoredAccounts leftOut(Contents backup, ClusterClient client) {
         boolean unprotected = backup.authentication() && !Protection.isOn(Store.plain(client));
-        return new RestoredAccounts(backup, false, unprotected, remedy);
-    }
-
-    private static int usableLevel(Status status) {
-        return Math.max(
-                status.getFeatureLevel(),
-                Math.min(status.getAutomaticFeatureLevel(), status.getMaxFeatureLevel()));
+        return new RestoredAccounts(backup, false, unprotected);
     }
 
     /** Returns what both the plan and the result say. */

@@ -24,6 +24,10 @@ final class Mistake {
     private final SortedSet<String> others = new TreeSet<>();
     private @Nullable LogEntry first;
     private boolean hasExpiry;
+
+    /** The last entry that writes keys, is not selected and names no caller, or 0. */
+    private long lastUnnamed;
+
     private boolean hasRestore;
     private @Nullable Long original;
 
@@ -31,7 +35,10 @@ final class Mistake {
         this.range = range;
     }
 
-    /** Reads the entries. Fails if they are not all there, or none is by one of the callers. */
+    /**
+     * Reads the entries. Fails if they are not all there, if none is by one of the callers, or if
+     * one may be but does not say.
+     */
     static Mistake read(
             ClusterLog log, IndexRange range, List<String> by, ProgressReporter progress) {
         if (range.to() > log.lastIndex()) {
@@ -66,7 +73,23 @@ final class Mistake {
                     .withNext(Step.run(
                             "log", "show", "--from", "" + range.from(), "--to", "" + range.to()));
         }
+        if (mistake.lastUnnamed > 0 && !by.stream().allMatch(Mistake::isSession)) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "entry " + mistake.lastUnnamed
+                                    + " names no caller, so --by might miss it")
+                    .withDetails(List.of("an older release has written it"))
+                    .withNext("leave out --by, or begin the range after entry "
+                            + mistake.lastUnnamed);
+        }
         return mistake;
+    }
+
+    /**
+     * Returns whether a value of --by is the start of a session's id, which every entry records.
+     */
+    private static boolean isSession(String name) {
+        return name.matches("\\p{XDigit}{8}(-[\\p{XDigit}-]*)?");
     }
 
     private void add(LogEntry entry, List<String> by) {
@@ -85,6 +108,8 @@ final class Mistake {
         }
         if (entry.by() != null) {
             (chosen ? callers : others).add(entry.by());
+        } else if (!chosen && !entry.write().operations().isEmpty()) {
+            lastUnnamed = entry.index();
         }
     }
 

@@ -115,39 +115,16 @@ class MachineChecksTest {
 
     @Test
     void notesAFeatureLevelThatOnlyTheOperatorRaises() {
-        FactsFixture fixture = new FactsFixture()
-                .all(status -> status.setFeatureLevel(2)
-                        .setMaxFeatureLevel(3)
-                        .setAutomaticFeatureLevel(2));
+        FactsFixture fixture =
+                new FactsFixture().all(status -> status.setFeatureLevel(5).setMaxFeatureLevel(6));
         assertThat(fixture.finding(FindingCode.FEATURE_LEVEL).steps())
                 .as("only a person may take a step that cannot be undone")
                 .allMatch(step -> step.kind() == Step.Kind.NOTE);
         assertThat(fixture.finding(FindingCode.FEATURE_LEVEL).next())
                 .hasToString("raftctl feature-level raise");
-        FactsFixture founded = new FactsFixture()
-                .all(status -> status.setFeatureLevel(2)
-                        .setMaxFeatureLevel(3)
-                        .setAutomaticFeatureLevel(3));
+        FactsFixture founded =
+                new FactsFixture().all(status -> status.setFeatureLevel(2).setMaxFeatureLevel(5));
         assertThat(founded.codes()).doesNotContain(FindingCode.FEATURE_LEVEL);
-    }
-
-    @Test
-    void notesAHistoryThatHasNotBeenStarted() {
-        FactsFixture fixture = new FactsFixture()
-                .all(status -> status.setFeatureLevel(1)
-                        .setMaxFeatureLevel(5)
-                        .setAutomaticFeatureLevel(5));
-        Finding finding = fixture.finding(FindingCode.NO_HISTORY);
-        assertThat(finding.message()).endsWith("names no callers");
-        assertThat(finding.next()).hasToString("raftctl kv history --enable");
-        assertThat(finding.steps()).allMatch(step -> step.kind() == Step.Kind.NOTE);
-        assertThat(fixture.exit()).isZero();
-
-        fixture.all(status -> status.setAutomaticFeatureLevel(2));
-        assertThat(fixture.finding(FindingCode.NO_HISTORY).message()).doesNotContain("callers");
-
-        fixture.all(status -> status.getCoordinationBuilder().setHistoryLimitBytes(MIB));
-        assertThat(fixture.codes()).doesNotContain(FindingCode.NO_HISTORY);
     }
 
     @Test

@@ -28,9 +28,6 @@ class DoctorIT {
     void reportsKilledNodeAndSlowDisk() {
         try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             cluster.awaitHealthy();
-            assertThat(findings(cluster.inside("doctor", "-o", "json")))
-                    .contains(new Found("NO_HISTORY", ""));
-            cluster.look("kv", "history", "--enable");
             awaitNoProblems(cluster);
             String leader = cluster.awaitLeader();
             String one = cluster.othersThan(leader).get(0);

@@ -69,7 +69,6 @@ class BystanderIT {
         everyClientOfAMixIsServedInTime(seed);
     }
 
-    /** The older nodes keep no bounds on waiting, but all requests must succeed. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("upgrade")

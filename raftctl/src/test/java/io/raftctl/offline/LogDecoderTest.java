@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
-import io.raftctl.cli.FakeNode.Answer;
-import io.raftd.protocol.wire.Request.OpCase;
-import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Member;
@@ -20,8 +17,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code log show} says who joined, left and led, wherever its list begins. */
 class LogDecoderTest {
@@ -128,20 +123,5 @@ class LogDecoderTest {
         assertThat(cli.run("log", "show", "-o", "wide").out()).contains(key, "learners n4=n4:7001");
         assertThat(cli.with("COLUMNS", "40").run("log", "show").out())
                 .contains("n4 becomes a voter (joint)");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, 2, 5, 1", "1, 5, 5, 0", "4, 2, 5, 0", "1, 2, 3, 0"})
-    void saysHowToRecordCallersOnlyIfThatHelps(int level, int automatic, int supported, int lines) {
-        cluster.on(
-                OpCase.STATUS,
-                (node, request, body) -> Answer.of(Response.newBuilder()
-                        .setStatus(node.status()
-                                .setFeatureLevel(level)
-                                .setAutomaticFeatureLevel(automatic)
-                                .setMaxFeatureLevel(supported))));
-        assertThat(cluster.cli().run("log", "show").err().lines())
-                .hasSize(lines)
-                .allMatch(line -> line.endsWith("raftctl feature-level raise"));
     }
 }

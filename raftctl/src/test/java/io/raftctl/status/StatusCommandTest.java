@@ -317,7 +317,7 @@ class StatusCommandTest {
 
     @Test
     void mentionsFeatureLevelOnlyIfThereIsSomethingToDo() {
-        reportLevels(status -> status.setMaxFeatureLevel(4).setAutomaticFeatureLevel(4));
+        reportLevels(status -> status.setMaxFeatureLevel(4));
         assertThat(cluster.cli().run("status").out()).doesNotContain("feature");
         assertThat(cluster.cli().run("status", "-o", "wide").out())
                 .contains("feature level 1 (max 4)");
@@ -328,9 +328,9 @@ class StatusCommandTest {
                 .as("n3 is only silent")
                 .doesNotContain("feature");
 
-        reportLevels(status -> status.setMaxFeatureLevel(4).setAutomaticFeatureLevel(3));
+        reportLevels(status -> status.setMaxFeatureLevel(6));
         assertThat(cluster.cli().run("status").out())
-                .contains("feature level 1 (max 4)", "feature-level raise");
+                .contains("feature level 1 (max 6)", "feature-level raise");
     }
 
     private void reportLevels(Consumer<Status.Builder> levels) {

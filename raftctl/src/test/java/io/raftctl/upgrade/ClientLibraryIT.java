@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the compatibility of the client library between releases. A program is compiled against the
- * oldest release's library. It then runs with the oldest and the current library, each against
- * nodes of both releases. All four runs must give the same results.
+ * last release's library. It then runs with the last and the current library, each against nodes of
+ * both releases. All four runs must give the same results.
  */
 @Tag("upgrade")
 class ClientLibraryIT {
@@ -21,7 +21,7 @@ class ClientLibraryIT {
     private Path directory;
 
     @RegisterExtension
-    final OperatedCluster before = new OperatedCluster(Release.FIRST.checkout());
+    final OperatedCluster before = new OperatedCluster(Release.LAST.checkout());
 
     @RegisterExtension
     final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout());
@@ -32,9 +32,9 @@ class ClientLibraryIT {
             nodes.bootstrap(3);
             nodes.awaitHealthy();
         }
-        List<String> expected = run(Release.FIRST, before);
+        List<String> expected = run(Release.LAST, before);
         assertThat(expected).hasSizeGreaterThan(20).doesNotHaveDuplicates();
-        assertThat(run(Release.FIRST, today)).isEqualTo(expected);
+        assertThat(run(Release.LAST, today)).isEqualTo(expected);
         assertThat(run(Release.CURRENT, before)).isEqualTo(expected);
         assertThat(run(Release.CURRENT, today)).isEqualTo(expected);
     }

@@ -4,12 +4,16 @@ import com.google.protobuf.ByteString;
 
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Login;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
+import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsFiles;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,6 +52,13 @@ public final class ClientLoad {
     /** Takes two arguments: a unique name for this instance, and the comma-separated endpoints. */
     public static void main(String[] args) throws IOException {
         ClientOptions options = new ClientOptions(Endpoint.parseList(args[1]), TIMEOUT, TIMEOUT);
+        if (args.length == 3) {
+            options = options.withTls(TlsCredentials.load(TlsFiles.in(Path.of(args[2]))));
+        } else if (args.length == 5) {
+            options = options.withTls(
+                            TlsCredentials.load(new TlsFiles(Path.of(args[2]), null, null)))
+                    .withLogin(new Login(args[3], args[4]));
+        }
         try (ClusterClient client = new ClusterClient(options)) {
             ClientLoad load = new ClientLoad(client, args[0]);
             while (System.in.available() == 0) {

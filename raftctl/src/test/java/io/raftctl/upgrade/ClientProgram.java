@@ -28,18 +28,8 @@ final class ClientProgram implements AutoCloseable {
     /** Runs a program that needs only what every release offers. */
     ClientProgram(Release library, Class<?> main, Path directory, String... arguments)
             throws IOException {
-        this(Release.FIRST, library, main, directory, arguments);
-    }
-
-    ClientProgram(
-            Release compiledFor,
-            Release library,
-            Class<?> main,
-            Path directory,
-            String... arguments)
-            throws IOException {
         name = main.getSimpleName() + " with the client of " + library;
-        Path classes = compile(compiledFor, main, Files.createTempDirectory(directory, "classes"));
+        Path classes = compile(Release.LAST, main, Files.createTempDirectory(directory, "classes"));
         program = Subprocess.of(Subprocess.JAVA, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
                 .with("-cp", classes + ":" + library.classPath(), main.getName())
                 .with(arguments)

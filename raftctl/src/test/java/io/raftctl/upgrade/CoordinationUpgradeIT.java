@@ -11,7 +11,6 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.fixture.LiveNode;
-import io.raftd.fixture.Releases;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,18 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rolls a cluster from the release of its feature level to this one and back, while clients of both
- * releases hold locks, compete for one, and watch all keys.
+ * Rolls a cluster from the last release to this one and back, while clients of both releases hold
+ * locks, compete for one, and watch all keys.
  */
 @Tag("upgrade")
 @Timeout(900)
@@ -59,20 +56,11 @@ class CoordinationUpgradeIT {
         watchers.forEach(EtcdWatcher::close);
     }
 
-    static Stream<Release> releases() {
-        return Release.sinceLevel(2);
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void locksStayExclusiveAndWatchesMissNothing(Release earlier) throws Exception {
-        int level = Releases.levelOf(earlier.checkout());
+    @Test
+    void locksStayExclusiveAndWatchesMissNothing() throws Exception {
+        Release earlier = Release.LAST;
         daemons.bootstrap(NODES.size(), node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();
-        if (level > 2) {
-            assertThat(earlier.ctl(daemons, "feature-level", "raise", "--yes"))
-                    .matches(ended -> ended.exit() == 0);
-        }
         try (RaftdClient client = RaftdClient.connect(daemons.reach(BOUND))) {
             startClients(
                     earlier,
@@ -88,7 +76,6 @@ class CoordinationUpgradeIT {
                     awaitWork(client);
                     assertEqualDigests();
                     daemons.look("snapshot", "take", id);
-                    assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(level);
                 }
             }
             checkOutputs(client);
@@ -99,7 +86,6 @@ class CoordinationUpgradeIT {
     private void startClients(Release earlier, long revision) throws Exception {
         for (Release library : List.of(earlier, Release.CURRENT)) {
             programs.add(new ClientProgram(
-                    earlier,
                     library,
                     CoordinationLoad.class,
                     directory,

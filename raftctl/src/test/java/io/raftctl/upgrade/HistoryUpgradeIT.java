@@ -11,17 +11,12 @@ import io.raftd.client.api.RaftdClient;
 import io.raftd.fixture.LiveNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Hands a history that is long enough for files and an index from one release to the other. The
- * stored samples are too small for either.
- */
+/** Hands a history that is long enough for files and an index from one release to the other. */
 @Tag("upgrade")
 @Timeout(600)
 class HistoryUpgradeIT {
@@ -33,13 +28,9 @@ class HistoryUpgradeIT {
 
     private final List<Long> revisions = new ArrayList<>();
 
-    static Stream<Release> releases() {
-        return Release.sinceLevel(4);
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void eachReleaseReadsWhatTheOtherWrote(Release earlier) {
+    @Test
+    void eachReleaseReadsWhatTheOtherWrote() {
+        Release earlier = Release.LAST;
         daemons.bootstrap(1, node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();
         assertThat(earlier.ctl(daemons, "feature-level", "raise", "--yes").exit())
@@ -50,8 +41,6 @@ class HistoryUpgradeIT {
             assertWholeHistory();
             write(150);
         }
-        daemons.look("feature-level", "raise", "--yes");
-        write(150);
         restartWith(Release.CURRENT);
         assertWholeHistory();
     }

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests that a node of the current release can join a cluster of the oldest or the last release,
- * and vice versa. The cluster's log has been compacted, so the joining node must install a
- * snapshot. That node then becomes leader and sends a snapshot to a third node. Finally the test
- * removes the new leader from the cluster.
+ * Tests that a node of the current release can join a cluster of the last release, and vice versa.
+ * The cluster's log has been compacted, so the joining node must install a snapshot. That node then
+ * becomes leader and sends a snapshot to a third node. Finally the test removes the new leader from
+ * the cluster.
  */
 @Tag("upgrade")
 class JoinIT {
@@ -26,9 +26,6 @@ class JoinIT {
     private static final int MORE_THAN_KEPT = 11_000;
 
     private static final String[] OPTIONS = {"--snapshot-entries=500", "--segment-size=64KiB"};
-
-    @RegisterExtension
-    final OperatedCluster before = new OperatedCluster(Release.FIRST.checkout(), OPTIONS);
 
     @RegisterExtension
     final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout(), OPTIONS);
@@ -44,16 +41,6 @@ class JoinIT {
     @Test
     void nodeOfTheLastReleaseJoinsNewCluster() {
         join(today, Release.CURRENT, Release.LAST);
-    }
-
-    @Test
-    void newNodeJoinsOldCluster() {
-        join(before, Release.FIRST, Release.CURRENT);
-    }
-
-    @Test
-    void oldNodeJoinsNewCluster() {
-        join(today, Release.CURRENT, Release.FIRST);
     }
 
     private static void join(OperatedCluster cluster, Release members, Release joining) {
@@ -77,7 +64,7 @@ class JoinIT {
 
     private static void add(OperatedCluster cluster, String id, Release release) {
         LiveNode joined = cluster.join(id, release.checkout());
-        for (Release ctl : List.of(release, Release.FIRST)) {
+        for (Release ctl : List.of(release, Release.LAST)) {
             assertThat(ctl.ctl(cluster, "member", "add", id, joined.address()).exit())
                     .as("exit code of 'member add %s', run with the raftctl of %s", id, ctl)
                     .isZero();

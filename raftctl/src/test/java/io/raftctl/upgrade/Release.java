@@ -21,24 +21,7 @@ import java.util.stream.Stream;
 record Release(String name, Path checkout) {
     static final Release CURRENT = new Release("current", Launchers.ROOT);
 
-    static final Release FIRST = ofLevel(1);
-
-    /** The newest release, from which most clusters are upgraded. */
-    static final Release LAST = at(Releases.last());
-
-    /** Returns the release that introduced this feature level. */
-    static Release ofLevel(int level) {
-        return at(Releases.ofLevel(level));
-    }
-
-    /** Returns the release that introduced this feature level, and all later ones, oldest first. */
-    static Stream<Release> sinceLevel(int level) {
-        return Releases.sinceLevel(level).stream().map(Release::at);
-    }
-
-    private static Release at(Path checkout) {
-        return new Release(checkout.getFileName().toString(), checkout);
-    }
+    static final Release LAST = new Release("last", Releases.last());
 
     private Path library() {
         return checkout.resolve("raftctl/target/stage/lib");

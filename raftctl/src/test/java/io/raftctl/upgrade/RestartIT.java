@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades clusters of an earlier release with {@code raftctl restart}, while a client writes.
+ * Upgrades clusters of the last release with {@code raftctl restart}, while a client writes.
  * Whatever goes wrong on the way, no operation may fail, and every node must end up upgraded.
  */
 @Tag("upgrade")
@@ -45,7 +45,7 @@ class RestartIT {
     /** The long election timeout keeps a busy machine from adding changes of leader. */
     @RegisterExtension
     final OperatedCluster daemons =
-            new OperatedCluster(Release.ofLevel(2).checkout(), "--election-timeout=3s");
+            new OperatedCluster(Release.LAST.checkout(), "--election-timeout=3s");
 
     private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
     private final RestartHook hook = new RestartHook(this::upgrade);
@@ -70,7 +70,7 @@ class RestartIT {
         order.remove(leader);
         order.add(leader);
         loads.add(new ClientProgram(
-                Release.ofLevel(2), ClientLoad.class, directory, "load", daemons.endpoints()));
+                Release.LAST, ClientLoad.class, directory, "load", daemons.endpoints()));
         loads.get(0).awaitMore(SOME_BYTES);
     }
 

@@ -5,28 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
-import io.raftd.testing.TestRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests rolling upgrades and downgrades between the oldest and the current release. The nodes
- * switch release one at a time, while clients of both releases use the cluster. No request may fail
- * and no write may be lost.
+ * Tests rolling upgrades and downgrades between the last and the current release. The nodes switch
+ * release one at a time, while clients of both releases use the cluster. No request may fail and no
+ * write may be lost.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
-    /** How often the cluster is upgraded and then downgraded again. */
-    private static final int ROUNDS = TestRun.scaled(3);
-
     /**
      * The number of bytes that each client must print before the test takes its next step. This
      * much output corresponds to about a hundred writes.
@@ -42,30 +39,45 @@ class RollingUpgradeIT {
      */
     @RegisterExtension
     final OperatedCluster daemons = new OperatedCluster(
-            Release.FIRST.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
+            Release.LAST.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> loads = new ArrayList<>();
 
     /** Whether the read lease is on. The test toggles the lease after each restart. */
     private boolean leased;
 
-    @Test
-    @Timeout(1800)
-    void noWriteIsLostAndNoOperationFails() throws Exception {
+    /** The commands leave the old cluster at level 1, with an untrimmed history, and at level 5. */
+    @ParameterizedTest
+    @CsvSource({"status, 1", "kv history --enable, 4", "feature-level raise --yes, 5"})
+    @Timeout(900)
+    void noWriteIsLostAndNoOperationFails(String preparation, int level) throws Exception {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
+        assertThat(Release.LAST.ctl(daemons, preparation.split(" ", -1)).exit()).isZero();
+        daemons.look("kv", "put", "undone", "right");
+        daemons.look("kv", "put", "undone", "wrong");
+        String mistake = daemons.status().get("commitIndex").getAsString();
+        assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(level);
         List<String> order = new ArrayList<>(List.of("n1", "n2", "n3"));
-        try (ClientProgram before = load(Release.FIRST);
+        try (ClientProgram before = load(Release.LAST);
                 ClientProgram today = load(Release.CURRENT)) {
             loads.addAll(List.of(before, today));
-            for (int round = 1; round <= ROUNDS; round++) {
-                for (Release next : List.of(Release.CURRENT, Release.FIRST)) {
-                    for (String id : order) {
-                        restart(daemons.get(id), next);
-                    }
-                    Collections.rotate(order, 1);
-                }
+            for (String id : order) {
+                restart(daemons.get(id), Release.CURRENT);
             }
+            assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(5);
+            String since = mistake + ".." + daemons.status().get("commitIndex").getAsLong();
+            assertThat(daemons.inside("undo", since, "--by", "127.0.0.1", "--dry-run")
+                            .exit())
+                    .as("an undo by caller, of writes that name none at level 1")
+                    .isEqualTo(level == 1 ? 6 : 0);
+            daemons.look("undo", mistake, "--yes");
+            Collections.rotate(order, 1);
+            for (String id : order) {
+                restart(daemons.get(id), Release.LAST);
+            }
+            assertThat(daemons.inside("kv", "get", "undone").out())
+                    .isEqualToIgnoringNewLines("right");
             AcknowledgedWrites acknowledged = new AcknowledgedWrites();
             for (ClientProgram load : loads) {
                 acknowledged.add(load.end());
@@ -92,10 +104,10 @@ class RollingUpgradeIT {
         daemons.awaitAll("healthy", "caught-up=" + node.id());
         awaitMore();
         leased = !leased;
-        for (Release release : List.of(Release.FIRST, Release.CURRENT)) {
+        for (Release release : List.of(Release.LAST, Release.CURRENT)) {
             Path script = Files.writeString(directory.resolve("script"), """
                     leader transfer %s
-                    lease %s
+                    read-lease %s
                     snapshot take --all
                     kv put by-hand %s
                     kv get by-hand

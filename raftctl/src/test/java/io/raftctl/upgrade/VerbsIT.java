@@ -18,9 +18,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the oldest release's raftctl against current nodes, and the current raftctl against nodes
- * of the oldest release. Exit codes, errors and JSON keys must match a baseline, in which both
- * raftctl and the nodes are from the oldest release.
+ * Tests the last release's raftctl against current nodes, and the current raftctl against nodes of
+ * the last release. Exit codes, errors and JSON keys must match a baseline, in which both raftctl
+ * and the nodes are from the last release.
  */
 @Tag("upgrade")
 class VerbsIT {
@@ -60,10 +60,10 @@ class VerbsIT {
             leader transfer n2
             leader transfer n3
             leader transfer missing
-            lease show
-            lease on
-            lease on
-            lease off
+            read-lease show
+            read-lease on
+            read-lease on
+            read-lease off
             log show --last 3
             log show --from 1 --to 2 --node n1
             log show --node missing
@@ -117,10 +117,10 @@ class VerbsIT {
     private Path directory;
 
     @RegisterExtension
-    final OperatedCluster before = new OperatedCluster(Release.FIRST.checkout());
+    final OperatedCluster before = new OperatedCluster(Release.LAST.checkout());
 
     @RegisterExtension
-    final OperatedCluster beforeForToday = new OperatedCluster(Release.FIRST.checkout());
+    final OperatedCluster beforeForToday = new OperatedCluster(Release.LAST.checkout());
 
     @RegisterExtension
     final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout());
@@ -139,8 +139,8 @@ class VerbsIT {
     @Timeout(1800)
     void commandsGiveTheSameResultsAcrossReleases() {
         List<Pair> pairs = List.of(
-                new Pair(Release.FIRST, before),
-                new Pair(Release.FIRST, today),
+                new Pair(Release.LAST, before),
+                new Pair(Release.LAST, today),
                 new Pair(Release.CURRENT, beforeForToday));
         for (Pair pair : pairs) {
             pair.nodes.bootstrap(3);

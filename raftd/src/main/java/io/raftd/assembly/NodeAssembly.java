@@ -24,7 +24,6 @@ import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
-import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerNetwork;
 import java.util.Map;
@@ -50,9 +49,7 @@ public final class NodeAssembly {
     private final Executor background;
     private final RunningClock clock;
     private final NodeRecorder recorder;
-    private final UpgradeGrace grace;
-    private final MemberReportsFile memberLimits;
-    private final MemberReportsFile memberLevels;
+    private final MemberLimitsFile memberLimits;
     private final Housekeeping housekeeping;
     private final WriteTracer tracer;
     private final NodeGauges metrics;
@@ -79,11 +76,7 @@ public final class NodeAssembly {
         memory = host.memory(0);
         clock = new RunningClock(host.nanoTime());
         recorder = new NodeRecorder(stored, setup, resources, host);
-        grace = new UpgradeGrace(stored.files(), recovered.isMember(), this::writeLater);
-        memberLimits = new MemberReportsFile(
-                stored.files(), DirectoryLayout.MEMBER_LIMITS, this::writeLater);
-        memberLevels = new MemberReportsFile(
-                stored.files(), DirectoryLayout.MEMBER_LEVELS, this::writeLater);
+        memberLimits = new MemberLimitsFile(stored.files(), this::writeLater);
         housekeeping = new Housekeeping(
                 setup.housekeeping(), setup.self(), background, this::writeLater, host::execute);
         tracer = new WriteTracer(
@@ -139,13 +132,13 @@ public final class NodeAssembly {
         NodeOptions options = setup.options();
         Node made = new Node(
                 stored.opened().recovered(),
-                options.withState(options.state().withGrace(grace::isActive)),
+                options,
                 host::random,
                 host.wrap(ports),
                 host.nanoTime());
         made.observe(tracer);
         made.listen(new FileWarnings(recorder::record, setup.housekeeping().data()));
-        made.recall(memberLimits.reports(), memberLevels.reports());
+        made.recall(memberLimits.reports());
         // What the autopilot mends wakes nobody up.
         made.recallDamage(options.autopilot() ? "" : stored.snapshotDamage());
         made.prioritize(setup.priority());
@@ -156,7 +149,6 @@ public final class NodeAssembly {
         return new RequestDispatcher(
                 host,
                 report,
-                node::featureLevels,
                 services,
                 resources.faults(),
                 recorder.journal(),
@@ -191,7 +183,6 @@ public final class NodeAssembly {
         clock.advance(host.nanoTime());
         NodeStatus status = node.status();
         housekeeping.observe(status, network.isCopy());
-        grace.observe(status.log(), status.machine().size());
         tracer.tick();
         requests.activity().sample();
         if (status.log().lastIndex() != prunedAtIndex || ++idleChecks == IDLE_CHECKS) {
@@ -249,7 +240,6 @@ public final class NodeAssembly {
     /** Takes what a member has announced in a handshake. */
     public void met(ReplicaId peer, PeerCapabilities capabilities) {
         memberLimits.reported(peer, capabilities.maxStateBytes());
-        memberLevels.reported(peer, capabilities.featureLevel());
         host.offer(new Input.Met(peer, capabilities));
     }
 

@@ -296,21 +296,25 @@ public final class KeyValueStore implements StateMachine {
         }
     }
 
-    /** Returns the command that adapts the history to the {@link HistoryPolicy}, if one is due. */
     @Override
-    public List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
-        if (!keys.keepsHistory()) {
+    public boolean needsMigration() {
+        return !keys.history().mayBorrow() || keys.history().hasLedger();
+    }
+
+    /**
+     * Returns the command that adapts the history to the {@link HistoryPolicy}, if one is due. The
+     * first one drops no change, and only ends the history's ledger.
+     */
+    @Override
+    public List<Chore> upkeep(long nowMs, long maxStateBytes) {
+        History history = keys.history();
+        if (!history.mayBorrow()) {
             return List.of();
         }
-        MvccCommand due =
-                policy.command(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
-        if (due == null) {
-            return List.of();
-        }
-        // A history that needs trimming is worth the format that writes less.
-        boolean borrows =
-                due instanceof MvccCommand.TrimHistory && usableLevel >= History.BORROWING_LEVEL;
-        return List.of(chore(due, borrows ? History.BORROWING_LEVEL : due.featureLevel()));
+        MvccCommand due = history.hasLedger()
+                ? new MvccCommand.TrimHistory(history.oldest())
+                : policy.command(history, nowMs, maxStateBytes);
+        return due == null ? List.of() : List.of(chore(due));
     }
 
     @Override
@@ -322,7 +326,7 @@ public final class KeyValueStore implements StateMachine {
         int overdue = keys.leases().countOverdue(sinceEntryMs, EXPIRED_PER_ROUND);
         // Even if no lease is overdue, one entry is due, which advances the leases' clock.
         int entries = 1 + Math.max(0, overdue - 1) / MvccCommand.Expire.MAX_LEASES;
-        return Collections.nCopies(entries, chore(new MvccCommand.Expire(), MvccCommand.LEVEL));
+        return Collections.nCopies(entries, chore(new MvccCommand.Expire()));
     }
 
     @Override
@@ -337,9 +341,10 @@ public final class KeyValueStore implements StateMachine {
                 leases.next(CommandCodec.decode(command, 0, command.length), timeMs);
     }
 
-    private static Chore chore(Command command, int featureLevel) {
+    private static Chore chore(Command command) {
         return new Chore(
-                CommandCodec.encode(new Proposal(SessionStamp.NONE, command)), featureLevel);
+                CommandCodec.encode(new Proposal(SessionStamp.NONE, command)),
+                command.featureLevel());
     }
 
     private static Proposal decode(Entry entry) {

@@ -29,7 +29,7 @@ public final class RequestMeter {
      * ready.
      */
     public void record(ResponseOrBuilder answer, long ns) {
-        int code = answer.getPreciseCode() == 0 ? answer.getCode() : answer.getPreciseCode();
+        int code = answer.getCode();
         answers.lazySet(code, answers.get(code) + 1);
         durations.record(ns);
     }

@@ -8,21 +8,17 @@ import io.raftd.node.port.Reply;
 import io.raftd.quorum.Capacity;
 import io.raftd.quorum.Fitness;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
 
 import org.jspecify.annotations.Nullable;
 
 /** Lets the autopilot use the planner and the requests that serve an operator. */
-record AutopilotRequests(
-        Raft raft,
-        MemberHealth health,
-        StateLimit limit,
-        FeatureLevelRaiser levels,
-        PendingRequests requests)
+record AutopilotRequests(Raft raft, MemberHealth health, StateLimit limit, PendingRequests requests)
         implements Leadership {
     @Override
     public boolean isEstablished() {
-        return !limit.isNewLeader();
+        return !limit.isNewLeader() && raft.committedLevel() >= Configuration.BASE_LEVEL;
     }
 
     @Override
@@ -33,11 +29,6 @@ record AutopilotRequests(
     @Override
     public Capacity capacity() {
         return new Capacity(limit.size().bytes(), limit.maxBytes());
-    }
-
-    @Override
-    public int usableLevel() {
-        return levels.usableLevel();
     }
 
     @Override

@@ -222,8 +222,7 @@ final class Bootstrap {
                 && heard.values().stream().allMatch(g -> g.heard().equals(all));
     }
 
-    private Target formCluster(long wallMillis, UUID random) {
-        UUID cluster = ClusterIds.founded(random, options.capabilities().featureLevel());
+    private Target formCluster(long wallMillis, UUID cluster) {
         List<Member> members = new ArrayList<>();
         for (Listed l : options.bootstrap()) {
             ReplicaId replica = l.node().equals(self.node())
@@ -231,7 +230,9 @@ final class Bootstrap {
                     : Objects.requireNonNull(heard.get(l.node())).from();
             members.add(new Member(replica, l.address()));
         }
-        Entry genesis = Entry.genesis(cluster, Configuration.of(members), wallMillis);
+        Configuration first =
+                Configuration.of(members).atLevel(options.capabilities().featureLevel());
+        Entry genesis = Entry.genesis(cluster, first, wallMillis);
         return new Target(cluster, genesis);
     }
 

@@ -16,7 +16,6 @@ final class Cluster {
     final OwnAddress address;
     final AppliedState machine;
     final StateLimit limit;
-    final FeatureLevelRaiser levelRaiser;
     final Upkeep upkeep;
     final WriteQueue writes;
     final DiskPressure pressure;
@@ -55,22 +54,22 @@ final class Cluster {
         capabilities =
                 new MemberCapabilities(raft.self(), options.capabilities(), raft.configuration());
         limit = new StateLimit(raft, machine, options.state(), capabilities::lowestLimit);
-        levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
-        upkeep = new Upkeep(raft, machine, limit, levelRaiser, now);
-        writes = new WriteQueue(raft, machine, levelRaiser, options, now);
+        upkeep = new Upkeep(raft, machine, limit, ports.space(), now);
+        writes = new WriteQueue(raft, machine, options, now);
         pressure = new DiskPressure(ports.space(), raft, machine);
-        requests = new PendingRequests(
-                raft, machine, pressure, writes, limit, levelRaiser, health, address);
+        FeatureGate gate = new FeatureGate(raft, capabilities);
+        requests =
+                new PendingRequests(raft, machine, pressure, writes, limit, gate, health, address);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         repair = new FileRepair(raft, disk, ports.repair(), snapshots, files);
         memoryBackup = new MemoryBackup(ports, raft, machine);
-        installs = new InstallRequests(raft, capabilities, snapshots, requests::notLeader);
+        installs = new InstallRequests(raft, snapshots, requests::notLeader);
         autopilot = new Autopilot(
                 options.autopilot(),
                 id,
                 raft,
                 options.address(),
-                new AutopilotRequests(raft, health, limit, levelRaiser, requests),
+                new AutopilotRequests(raft, health, limit, requests),
                 ports.transport(),
                 ports.events());
         invitations = new Invitations(id, genesis, raft, options.address(), ports.transport(), now);

@@ -32,13 +32,12 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
     }
 
     /**
-     * Computes the supported level from the capabilities that members have reported so far.
-     *
-     * @param usable the level that the cluster has or would rise to by itself, which a member
-     *     without a report is taken to support
+     * Computes the supported level from the capabilities that members have reported so far. A
+     * member without a report counts with the level that every member must support.
      */
     public static FeatureLevelSupport of(
-            Configuration c, Map<ReplicaId, PeerCapabilities> capabilities, int usable) {
+            Configuration c, Map<ReplicaId, PeerCapabilities> capabilities) {
+        int required = Math.max(c.featureLevel(), Configuration.BASE_LEVEL);
         int newest = c.featureLevel();
         for (PeerCapabilities t : capabilities.values()) {
             newest = Math.max(newest, t.featureLevel());
@@ -47,7 +46,7 @@ public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {
         List<Laggard> laggards = new ArrayList<>();
         for (Member m : c.members()) {
             PeerCapabilities t = capabilities.get(m.replica());
-            int supported = t == null ? usable : t.featureLevel();
+            int supported = t == null ? required : t.featureLevel();
             if (supported < newest) {
                 laggards.add(new Laggard(m.replica().node(), t == null ? 0 : supported));
                 highest = Math.min(highest, supported);

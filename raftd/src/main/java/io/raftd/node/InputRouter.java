@@ -2,7 +2,6 @@ package io.raftd.node;
 
 import io.raftd.node.port.Input;
 import io.raftd.node.port.InputHandler;
-import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -134,9 +133,6 @@ final class InputRouter implements InputHandler {
     @Override
     public void on(Input.Met input) {
         cluster.capabilities.met(input.replica(), input.capabilities());
-        if (input.capabilities().featureLevel() < PeerHealth.LEVEL) {
-            cluster.health.reported(input.replica(), PeerHealth.SOUND);
-        }
     }
 
     @Override

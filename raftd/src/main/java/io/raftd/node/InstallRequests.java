@@ -15,21 +15,12 @@ import java.util.function.Supplier;
 
 /** Answers the operators who ask the leader to send its snapshot to a member. */
 final class InstallRequests {
-    /** The feature level of the nodes that report the end of a forced install. */
-    private static final int FORCE_LEVEL = 4;
-
     private final Raft raft;
-    private final MemberCapabilities capabilities;
     private final SnapshotCoordinator snapshots;
     private final Supplier<Refusal> notLeader;
 
-    InstallRequests(
-            Raft raft,
-            MemberCapabilities capabilities,
-            SnapshotCoordinator snapshots,
-            Supplier<Refusal> notLeader) {
+    InstallRequests(Raft raft, SnapshotCoordinator snapshots, Supplier<Refusal> notLeader) {
         this.raft = raft;
-        this.capabilities = capabilities;
         this.snapshots = snapshots;
         this.notLeader = notLeader;
     }
@@ -74,12 +65,6 @@ final class InstallRequests {
                     Step.run("leader", "transfer"));
         } else if (!raft.diskSpace().blocking().isEmpty()) {
             refuse(request, Reason.NO_SPACE, "the log has no space", Step.run("doctor"));
-        } else if (capabilities.isOlder(peer, FORCE_LEVEL)) {
-            refuse(
-                    request,
-                    Reason.FAILED,
-                    peer.node() + " runs a release that cannot be forced to install a snapshot",
-                    Step.of("upgrade " + peer.node()));
         } else {
             demand(request, peer);
         }

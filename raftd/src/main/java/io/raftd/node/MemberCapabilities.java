@@ -16,10 +16,7 @@ import java.util.stream.Stream;
  * Remembers two values that each cluster member reported in its last handshake: its highest feature
  * level (which kinds of entry it understands) and its size limit for the state machine. They are
  * not forgotten when the member goes down. Until its first handshake with this process, it counts
- * with the values that an earlier process knew.
- *
- * <p>Such an earlier level may be out of date, because the member can have been downgraded since.
- * So it may let the cluster's level rise, but never decides what is sent to the member.
+ * with the limit that an earlier process knew.
  */
 final class MemberCapabilities {
     private final ReplicaId self;
@@ -33,9 +30,7 @@ final class MemberCapabilities {
     private Configuration configuration;
     private Map<ReplicaId, PeerCapabilities> known = Map.of();
     private Map<UUID, Long> earlierLimits = Map.of();
-    private Map<UUID, Long> earlierLevels = Map.of();
     private List<Limit> limits = List.of();
-    private int common;
 
     /**
      * A member's limit on the size of the state.
@@ -66,11 +61,6 @@ final class MemberCapabilities {
         return Limit.NONE;
     }
 
-    /** Returns the highest feature level that all members have reported. */
-    int common() {
-        return common;
-    }
-
     /** Sets the current configuration. */
     void use(Configuration next) {
         configuration = next;
@@ -82,10 +72,6 @@ final class MemberCapabilities {
                 members.put(m.replica(), capabilities);
             }
         }
-        common = next.members().stream()
-                .mapToInt(m -> lastLevel(m.replica()))
-                .min()
-                .orElse(Configuration.FIRST_LEVEL);
         known = Collections.unmodifiableMap(members);
         List<ReplicaId> all = Stream.concat(
                         Stream.of(self), next.members().stream().map(Member::replica))
@@ -107,22 +93,8 @@ final class MemberCapabilities {
                 : capabilities.maxStateBytes();
     }
 
-    /**
-     * Returns the level that the replica last reported to this process or an earlier one, or else
-     * the first level.
-     */
-    int lastLevel(ReplicaId replica) {
-        PeerCapabilities fresh = reported.get(replica);
-        Long earlier = earlierLevels.get(replica.disk());
-        if (fresh != null) {
-            return fresh.featureLevel();
-        }
-        return earlier == null ? Configuration.FIRST_LEVEL : earlier.intValue();
-    }
-
-    void recall(Map<UUID, Long> limits, Map<UUID, Long> levels) {
+    void recall(Map<UUID, Long> limits) {
         earlierLimits = limits;
-        earlierLevels = levels;
         use(configuration);
     }
 
@@ -150,10 +122,5 @@ final class MemberCapabilities {
         PeerCapabilities capabilities = reported.get(replica);
         return featureLevel == Configuration.FIRST_LEVEL
                 || capabilities != null && capabilities.featureLevel() >= featureLevel;
-    }
-
-    /** Returns whether a member has reported that it does not support a feature level. */
-    boolean isOlder(ReplicaId replica, int featureLevel) {
-        return reported.containsKey(replica) && !supports(replica, featureLevel);
     }
 }

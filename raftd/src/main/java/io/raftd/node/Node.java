@@ -192,13 +192,10 @@ public final class Node {
         }
     }
 
-    /**
-     * Sets the state limits and the feature levels that members reported before this process
-     * started, by disk id.
-     */
-    public void recall(Map<UUID, Long> limits, Map<UUID, Long> levels) {
+    /** Sets the state limits that members reported before this process started, by disk id. */
+    public void recall(Map<UUID, Long> limits) {
         if (cluster != null) {
-            cluster.capabilities.recall(limits, levels);
+            cluster.capabilities.recall(limits);
         }
     }
 
@@ -324,7 +321,8 @@ public final class Node {
         if (cluster != null
                 && (!cluster.machine.isWaiting()
                                 && (cluster.raft.hasMoreToApply() || cluster.machine.hasBacklog())
-                        || cluster.requests.hasMoreToSubmit())) {
+                        || cluster.requests.hasMoreToSubmit()
+                        || cluster.upkeep.isDue())) {
             return now;
         }
         long next = cluster == null ? joining.nextTurn(now) : cluster.raft.nextTick();
@@ -476,15 +474,6 @@ public final class Node {
     /** Returns the current term, or 0 without data. This is cheaper than {@link #status}. */
     public long term() {
         return cluster == null ? joining.term() : cluster.raft.term();
-    }
-
-    /** Returns the levels that a command may ask for. This is cheaper than {@link #status}. */
-    public FeatureLevels featureLevels() {
-        return cluster == null
-                ? FeatureLevels.FIRST
-                : new FeatureLevels(
-                        cluster.raft.configuration().featureLevel(),
-                        cluster.levelRaiser.usableLevel());
     }
 
     /** Returns the leader, or null if none is known. This is cheaper than {@link #status}. */

@@ -76,21 +76,6 @@ public record NodeOptions(
         }
     }
 
-    public NodeOptions withState(StateBudget budget) {
-        return new NodeOptions(
-                address,
-                ownAddress,
-                bootstrap,
-                settings,
-                inboxBytes,
-                snapshots,
-                capabilities,
-                budget,
-                autopilot,
-                join,
-                knownNew);
-    }
-
     public NodeOptions {
         // Avoid Comparator.comparing here. It creates a serializable lambda, which the JVM's
         // start-up cache cannot store.

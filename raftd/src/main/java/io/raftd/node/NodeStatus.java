@@ -75,14 +75,12 @@ public record NodeStatus(
      * @param peers the replication progress of the other members; empty unless this node leads
      * @param capabilities the capabilities of this node and of each member that has completed a
      *     handshake since this node started
-     * @param usableLevel the highest feature level that the cluster has, or would rise to by itself
      */
     public record Membership(
             long index,
             @Nullable Configuration configuration,
             List<Peer> peers,
-            Map<ReplicaId, PeerCapabilities> capabilities,
-            int usableLevel) {}
+            Map<ReplicaId, PeerCapabilities> capabilities) {}
 
     /**
      * What the node does by itself when it, or another, starts without its data.

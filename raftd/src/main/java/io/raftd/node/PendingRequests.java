@@ -48,7 +48,7 @@ final class PendingRequests {
     private final PriorityQueue<Granted> granted =
             new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
     private final MembershipChanges changes;
-    private final FeatureLevelRaiser levelRaiser;
+    private final FeatureGate gate;
     private List<Waiting> reads = new ArrayList<>();
     private @Nullable Transferring transferring;
     private long nextRead = 1;
@@ -76,7 +76,7 @@ final class PendingRequests {
             DiskPressure disk,
             WriteQueue queue,
             StateLimit limit,
-            FeatureLevelRaiser levelRaiser,
+            FeatureGate gate,
             MemberHealth health,
             OwnAddress address) {
         this.address = address;
@@ -86,13 +86,13 @@ final class PendingRequests {
         this.queue = queue;
         this.proposed = new ProposedCommands(queue);
         this.limit = limit;
-        this.levelRaiser = levelRaiser;
-        this.changes = new MembershipChanges(raft, health, levelRaiser::heldBack, this::notLeader);
+        this.gate = gate;
+        this.changes = new MembershipChanges(raft, health, gate::heldBack, this::notLeader);
     }
 
     /** Returns the total size of the accepted but unanswered commands, measured as log entries. */
     long bytes() {
-        return queue.bytes() + levelRaiser.bytes();
+        return queue.bytes();
     }
 
     /** Returns the number of unanswered reads. */
@@ -109,10 +109,9 @@ final class PendingRequests {
     /** Takes a command that has had its turn, or needs none. */
     void propose(Input.Propose request) {
         Refusal refusal = refusal();
+        refusal = refusal == null ? gate.refusal(request) : refusal;
         if (refusal != null) {
             request.reply().refused(refusal);
-        } else if (levelRaiser.isNeeded(request)) {
-            levelRaiser.await(request);
         } else {
             accept(request);
         }
@@ -279,7 +278,6 @@ final class PendingRequests {
     /** Passes the requests collected in this turn to the Raft core. */
     void submit() {
         changes.submit();
-        levelRaiser.submit(this::notLeader).forEach(this::accept);
         queue.admit(this::propose);
         if (!commands.isEmpty()) {
             if (raft.canPropose()) {

@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The state may have become large before the current limit took effect, for example before a
  * node with a smaller heap joined. The leader assumes that this has happened if the data is more
- * than 1/16 over the limit, or during the grace period after an upgrade
- * ({@link StateBudget#grace}). The state may then grow to twice the limit. However, a limit that an
+ * than 1/16 over the limit. The state may then grow to twice the limit. However, a limit that an
  * operator has set on the leader itself is never doubled.
  */
 final class StateLimit {
@@ -153,8 +152,7 @@ final class StateLimit {
     }
 
     private boolean predatesLimit(long state, long max) {
-        return own.grace().getAsBoolean()
-                || state - machine.state().sessionBytes() > max + max / 16;
+        return state - machine.state().sessionBytes() > max + max / 16;
     }
 
     private long limitForGrowth(long state, long max) {

@@ -8,7 +8,6 @@ import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.StorageSpace;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +38,7 @@ final class StatusReader {
                 null,
                 new NodeStatus.Leadership(null, joining.term(), null, null, priority),
                 new LogPosition(0, 0, 0, 0, 0, 0),
-                new NodeStatus.Membership(
-                        0,
-                        null,
-                        List.of(),
-                        Map.of(self, options.capabilities()),
-                        Configuration.FIRST_LEVEL),
+                new NodeStatus.Membership(0, null, List.of(), Map.of(self, options.capabilities())),
                 NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
                         0,
@@ -87,8 +81,7 @@ final class StatusReader {
                         raft.configurationIndex(),
                         raft.configuration(),
                         peers,
-                        c.capabilities.known(),
-                        c.levelRaiser.usableLevel()),
+                        c.capabilities.known()),
                 c.snapshots.status(),
                 new NodeStatus.MachineStatus(
                         c.machine.slices(),

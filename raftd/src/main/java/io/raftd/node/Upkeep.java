@@ -5,7 +5,9 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine.Chore;
 import io.raftd.node.port.StateMachine.Result;
+import io.raftd.node.port.StorageSpace;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event.RoleName;
 
@@ -17,6 +19,11 @@ import java.util.concurrent.TimeUnit;
  * leases, and those that trim the history. It proposes them in <i>rounds</i>. A round has all the
  * commands of one kind that are due, and the next begins when those are applied. Times are in ns,
  * unless their names say otherwise.
+ *
+ * <p>Before all that, a leader <i>migrates</i> a state that is new or that an older release has
+ * stored: it raises the cluster to {@link Configuration#BASE_LEVEL}, and the state machine's first
+ * trim does the rest. Both steps are entries of the log, so all replicas take them at the same
+ * index, and after a crash the next leader goes on.
  *
  * <p>The cluster's slowness must not cost a lease. A <i>stall</i> is a time in which holders cannot
  * renew or get no answer: the leader is paused, refuses writes, or takes long for a command. After
@@ -34,10 +41,13 @@ final class Upkeep {
     private final Raft raft;
     private final AppliedState machine;
     private final StateLimit limit;
-    private final FeatureLevelRaiser levels;
+    private final StorageSpace space;
     private final Round expiries = new Round();
     private final Round trims = new Round();
     private long lastTurn;
+
+    /** Whether an entry has been applied during a migration, so that its next step may be due. */
+    private boolean migrationMoved;
 
     /** When the leader began to wait for its round of expiries, or for its first entry. */
     private long awaitsSince;
@@ -78,11 +88,11 @@ final class Upkeep {
         }
     }
 
-    Upkeep(Raft raft, AppliedState machine, StateLimit limit, FeatureLevelRaiser levels, long now) {
+    Upkeep(Raft raft, AppliedState machine, StateLimit limit, StorageSpace space, long now) {
+        this.space = space;
         this.raft = raft;
         this.machine = machine;
         this.limit = limit;
-        this.levels = levels;
         lastTurn = now;
         awaitsSince = now;
     }
@@ -91,6 +101,7 @@ final class Upkeep {
     void addTo(PendingRequests requests, long now) {
         long passed = Math.min(now - lastTurn, graceLeft);
         lastTurn = now;
+        migrationMoved = false;
         if (raft.roleName() != RoleName.LEADER) {
             graceLeft = 0;
             graceGiven = 0;
@@ -99,11 +110,11 @@ final class Upkeep {
         }
         long nowMs = raft.clusterTimeMs();
         if (trims.pending == 0 && !limit.isNewLeader() && !requests.refusesWrites()) {
-            trims.propose(
-                    machine.state().upkeep(nowMs, limit.maxBytes(), levels.usableLevel()),
-                    requests);
+            raiseLevelIfLow();
+            trims.propose(machine.state().upkeep(nowMs, limit.maxBytes()), requests);
         }
-        boolean awaits = expiries.pending > 0 || limit.isNewLeader();
+        boolean awaits =
+                expiries.pending > 0 || limit.isNewLeader() || machine.state().needsMigration();
         if (now - raft.nextTick() > STALL
                 || requests.refusesWrites()
                 || awaits && now - awaitsSince > STALL) {
@@ -126,8 +137,27 @@ final class Upkeep {
         }
     }
 
-    /** A late answer, such as that to a grant, has taken that time from its client. */
+    /**
+     * A higher level rewrites the file {@code identity}, so the disk needs space outside the log.
+     * The core declines the change during another one or a handover. A later turn then repeats it.
+     */
+    private void raiseLevelIfLow() {
+        Configuration c = raft.configuration();
+        if (c.featureLevel() < Configuration.BASE_LEVEL
+                && machine.state().needsMigration()
+                && space.reserve(raft.undurableBytes(), space.preallocatedBytes() + Entry.HEADER)) {
+            raft.changeMembership(c.current(), c.lease(), Configuration.BASE_LEVEL);
+        }
+    }
+
+    /** Returns whether {@link #addTo} may have work to do right away. */
+    boolean isDue() {
+        return migrationMoved;
+    }
+
     void applied(Entry entry) {
+        migrationMoved = machine.state().needsMigration();
+        // A late answer, such as that to a grant, has taken that time from its client.
         if (TimeUnit.MILLISECONDS.toNanos(raft.clusterTimeMs() - entry.clusterTimeMs()) > STALL) {
             graceLeft = GRACE;
         }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when a leader takes a command into its log. Nothing overtakes in the log, so only an
  * {@link AdmissionWindow} of commands is in flight there. The others wait here, in the order of a
- * {@link FairQueue}. An urgent command passes them, and has memory of its own. Times are in ns.
+ * {@link FairQueue}. An urgent command passes them, and has memory of its own. All wait while the
+ * state needs a migration, which {@link Upkeep} makes. Times are in ns.
  *
  * <p>The memory of a waiting command is charged to its client, so the queue needs no limit.
  */
@@ -27,7 +28,6 @@ final class WriteQueue {
 
     private final Raft raft;
     private final AppliedState machine;
-    private final FeatureLevelRaiser levels;
     private final long patience;
 
     /** The limit for the admitted commands. An eighth of it is for urgent ones. */
@@ -49,15 +49,9 @@ final class WriteQueue {
     private long slices;
     private long sweptAt;
 
-    WriteQueue(
-            Raft raft,
-            AppliedState machine,
-            FeatureLevelRaiser levels,
-            NodeOptions options,
-            long now) {
+    WriteQueue(Raft raft, AppliedState machine, NodeOptions options, long now) {
         this.raft = raft;
         this.machine = machine;
-        this.levels = levels;
         maxBytes = options.inboxBytes();
         this.now = now;
         patience = options.settings().patience();
@@ -134,6 +128,9 @@ final class WriteQueue {
     }
 
     private boolean hasRoom(Input.Propose command) {
+        if (machine.state().needsMigration()) {
+            return false;
+        }
         if (command.isUrgent()) {
             return fits(command, urgentBytes, maxBytes / 8);
         }
@@ -143,10 +140,9 @@ final class WriteQueue {
                 && raft.undurableBytes() <= Math.min(size + DISK_LAG, maxBytes / 2);
     }
 
-    /** Commands that wait for the feature level take memory too. A lone one always fits. */
-    private boolean fits(Input.Propose command, long used, long limit) {
-        long taken = used + levels.bytes();
-        return taken == 0 || taken + command.bytes() <= limit;
+    /** A lone command always fits. */
+    private static boolean fits(Input.Propose command, long used, long limit) {
+        return used == 0 || used + command.bytes() <= limit;
     }
 
     /** Counts a command as in flight. */

@@ -1,10 +1,10 @@
 package io.raftd.raft;
 
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which replicas have no disk space for new entries. Every follower reports the state of its
@@ -16,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiskSpace {
     private final Raft raft;
-    /**
-     * Whether each replica's disk is full. Replicas that run an older raftd version send no
-     * reports, and are absent from the map.
-     */
+    /** Whether each replica's disk is full, as far as it has reported. */
     private final Map<ReplicaId, Boolean> full = new TreeMap<>();
 
     DiskSpace(Raft raft) {
@@ -31,11 +28,9 @@ public final class DiskSpace {
         full.put(raft.self(), isFull);
     }
 
-    /** Records whether a peer's disk is full. Null means that the peer did not say. */
-    void report(ReplicaId peer, @Nullable Boolean isFull) {
-        if (isFull != null) {
-            full.put(peer, isFull);
-        }
+    /** Records whether a peer's disk is full. */
+    void report(ReplicaId peer, boolean isFull) {
+        full.put(peer, isFull);
     }
 
     /**

@@ -355,6 +355,11 @@ public final class Raft {
         return l.transfers().force(peer, barrier);
     }
 
+    /** Returns the feature level of the newest configuration that is known to be committed. */
+    public int committedLevel() {
+        return configurations().at(commit()).configuration().featureLevel();
+    }
+
     /** Reports the {@link ForcedInstall#priorDigest} of the barrier at this index. */
     public void barrierApplied(long index, long priorDigest) {
         if (role instanceof Leader l) {

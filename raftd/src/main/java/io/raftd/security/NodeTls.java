@@ -208,11 +208,8 @@ public final class NodeTls {
      * It fails with NotSslRecordException if the other node does not use TLS.
      */
     public Future<Credentials> connect(Channel channel, String host) {
-        // Older nodes know only the second name.
-        SSLEngine engine = certificate
-                .inUse()
-                .forPeers()
-                .newClientEngine(host, TlsCredentials.PEER_ALPN, TlsCredentials.ALPN);
+        SSLEngine engine =
+                certificate.inUse().forPeers().newClientEngine(host, TlsCredentials.PEER_ALPN);
         return secure(channel, engine, Side.SERVER, null);
     }
 

@@ -308,10 +308,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         return RequestOrigin.forKind(account, request);
     }
 
-    /**
-     * A follower forwards the writes of many clients. One of release 1.3.0 or older does not say
-     * whose they are, so each of its writes counts as that of another client.
-     */
+    /** A follower forwards the writes of many clients, and says whose each is. */
     @Override
     public Place placeOf(Request write) {
         if (!caller.credentials().forwards()) {

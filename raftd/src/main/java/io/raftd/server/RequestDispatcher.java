@@ -7,7 +7,6 @@ import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.names.EventType;
-import io.raftd.node.FeatureLevels;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
@@ -55,7 +54,6 @@ import io.raftd.server.store.TxnDecoder;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +85,6 @@ public final class RequestDispatcher {
     public RequestDispatcher(
             Inbox inbox,
             StatusReport report,
-            Supplier<FeatureLevels> levels,
             StoreServices services,
             @Nullable FaultInjection faults,
             EventJournal journal,
@@ -106,8 +103,8 @@ public final class RequestDispatcher {
         this.addresses = addresses;
         this.logs = new LogRequests(report);
         this.activity = new ActivityReport(report);
-        this.calls = new StoreCalls(
-                inbox, report::node, levels, services.readers(), journal, maxBytes, served);
+        this.calls =
+                new StoreCalls(inbox, report::node, services.readers(), journal, maxBytes, served);
         this.coordination = new MvccRequests(calls, services, report::node, limits.maxOperations());
         accounts = new AccountRequests(calls, passwords, services.store());
     }

@@ -302,7 +302,9 @@ public final class DataDirectory implements Storage, StorageRepair, StorageSpace
         HardStateFile newHardState =
                 HardStateFile.create(disk, identity.get().withCluster(cluster));
         disk.fsyncDirectory(ROOT);
-        identity.change(disk, old -> old.withCluster(cluster));
+        int level = featureLevel(genesis == null ? List.of() : List.of(genesis));
+        identity.change(
+                disk, old -> old.withCluster(cluster).ofFormat(Math.max(old.format(), level)));
         snapshots.setCluster(cluster, null);
         hardState = newHardState;
         log = newLog;

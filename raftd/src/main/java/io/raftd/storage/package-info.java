@@ -32,9 +32,6 @@
  *
  * <pre>
  *   lock, .raftd                    locked while a process uses the directory
- *   .state-limited                  empty; ends the grace period in which an upgraded node's
- *                                   state may exceed its size limit (see UpgradeGrace)
- *   .member-levels                  the feature levels that the other members last reported
  *   .member-limits                  the state limits that the other members last reported
  *   .rights-revision                how recent the users and roles must be before they count
  *   .log-rewritten                  empty; a repair of lost files may have left a gap or an

@@ -1,7 +1,6 @@
 package io.raftd.transport;
 
 import io.raftd.node.port.BootstrapMessage;
-import io.raftd.raft.model.Configuration;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +20,7 @@ final class BootstrapLinks {
         this.dial = dial;
     }
 
-    /** Queues a message, or drops it if the link is not ready or the receiver is too old for it. */
+    /** Queues a message, or drops it if the link is not ready. */
     void send(String address, BootstrapMessage message) {
         TemporaryLink bootstrap = links.get(address);
         if (bootstrap == null) {
@@ -31,11 +30,7 @@ final class BootstrapLinks {
             bootstrap = new TemporaryLink(dial.apply(address));
             links.put(address, bootstrap);
         }
-        PeerLink link = bootstrap.use();
-        if (!(message instanceof BootstrapMessage.OfAutopilot)
-                || link.supports(Configuration.AUTOPILOT_LEVEL)) {
-            link.send(BootstrapCodec.encode(message));
-        }
+        bootstrap.use().send(BootstrapCodec.encode(message));
     }
 
     Stream<PeerLink> links() {

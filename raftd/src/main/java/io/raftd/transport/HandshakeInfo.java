@@ -5,6 +5,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameException;
+import io.raftd.protocol.OldestRelease;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.MemberInfo;
@@ -117,13 +118,16 @@ public record HandshakeInfo(
     }
 
     /**
-     * Returns the error for a node that does not support the cluster's feature level, or null if
-     * the node may connect. The feature level determines which kinds of entry the log may hold. The
-     * check is skipped while the configuration is uncommitted, because the level may still be
-     * rolled back.
+     * Returns the error for a node whose release is too old for this one or for the cluster's
+     * feature level, or null if the node may connect. An uncommitted level does not count, because
+     * it may still be rolled back.
      */
     @Nullable
-    FrameException outdated(String node, int featureLevel) {
+    FrameException outdated(String node, String release, int featureLevel) {
+        Advice tooOld = OldestRelease.refusal(node, release);
+        if (tooOld != null) {
+            return new FrameException(ErrorCode.MISMATCH, tooOld);
+        }
         NodeStatus now = status.get();
         Configuration c = now.membership().configuration();
         return c == null

@@ -57,7 +57,8 @@ final class InboundLink {
             throw HandshakeInfo.mismatch("this is " + to + " itself");
         }
         checkMembership();
-        FrameException outdated = links.local.outdated(from.node(), hello.getFeatureLevel());
+        FrameException outdated =
+                links.local.outdated(from.node(), hello.getVersion(), hello.getFeatureLevel());
         if (outdated != null) {
             throw outdated;
         }

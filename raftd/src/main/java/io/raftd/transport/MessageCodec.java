@@ -92,9 +92,7 @@ final class MessageCodec {
     private static AppendReply.Builder toWire(Message.AppendReply m) {
         AppendReply.Builder reply =
                 AppendReply.newBuilder().setMatch(m.match()).setRound(m.round());
-        if (m.full() != null) {
-            reply.setFull(m.full());
-        }
+        reply.setFull(m.full());
         if (m.priority() != Message.AppendReply.DEFAULT_PRIORITY) {
             reply.setPriority(m.priority());
         }
@@ -388,10 +386,9 @@ final class MessageCodec {
 
         private Message appendReply(AppendReply m) {
             long match = number("match index", m.getMatch());
-            Boolean full = m.hasFull() ? m.getFull() : null;
             int priority = m.hasPriority() ? m.getPriority() : Message.AppendReply.DEFAULT_PRIORITY;
             return new Message.AppendReply(
-                    from, to, term, match, number("round", m.getRound()), full, priority);
+                    from, to, term, match, number("round", m.getRound()), m.getFull(), priority);
         }
 
         private Message appendRejected(AppendRejected m) {

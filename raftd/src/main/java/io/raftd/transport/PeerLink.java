@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.raftd.node.port.PeerCapabilities;
-import io.raftd.node.port.PeerHealth;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
@@ -130,12 +129,10 @@ public final class PeerLink implements ForwardingLink {
         return answer.getFeatureLevel() >= level;
     }
 
-    /** Sends this node's health, if the peer understands that. */
+    /** Sends this node's health. */
     void report(Frame health) {
-        if (supports(PeerHealth.LEVEL)) {
-            send(health);
-            flush();
-        }
+        send(health);
+        flush();
     }
 
     @Override
@@ -178,7 +175,7 @@ public final class PeerLink implements ForwardingLink {
         return answer.getDisk().size() == Uuids.BYTES ? Uuids.uuid(answer.getDisk()) : null;
     }
 
-    /** Returns the process that has last answered, or 0 for an older release. */
+    /** Returns the process that has last answered, or 0 if none has. */
     long process() {
         return answer.getProcess();
     }
@@ -461,7 +458,8 @@ public final class PeerLink implements ForwardingLink {
         if (target != null && !callsItself()) {
             links.events.met(target, new PeerCapabilities(level, welcome.getMaxStateBytes()));
         }
-        FrameException outdated = links.local.outdated(welcome.getNode(), level);
+        FrameException outdated =
+                links.local.outdated(welcome.getNode(), welcome.getVersion(), level);
         if (outdated != null) {
             rejected(String.valueOf(outdated.getMessage()));
             return;

@@ -12,10 +12,8 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Executed;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Grant;
-import io.raftd.kv.command.MvccCommand.LimitHistory;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
@@ -23,7 +21,6 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionResult;
-import io.raftd.raft.model.Configuration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +54,7 @@ class CoordinationLimitsTest {
     }
 
     private @Nullable Command upkeep(long nowMs, long maxState) {
-        return Stream.of(store.upkeep(nowMs, maxState, MvccCommand.LEVEL), store.expiries(nowMs))
+        return Stream.of(store.upkeep(nowMs, maxState), store.expiries(nowMs))
                 .flatMap(List::stream)
                 .map(due -> CommandCodec.decode(due.command(), 0, due.command().length)
                         .command())
@@ -68,18 +65,10 @@ class CoordinationLimitsTest {
     @Test
     void levelOneHasNoUpkeepAndStopsAtANewCommand() {
         KeyValueStore old = new KeyValueStore();
-        assertThat(old.upkeep(1_000_000, 8000, Configuration.NEWEST_LEVEL)).isEmpty();
+        assertThat(old.upkeep(1_000_000, 8000)).isEmpty();
         assertThatIllegalStateException()
                 .isThrownBy(() -> old.apply(new TestLog().command(SessionStamp.NONE, new Expire())))
                 .withMessageContaining("feature level 2");
-    }
-
-    @Test
-    void upkeepLimitsHistoryToAnEighthOfTheState() {
-        assertThat(upkeep(0, 8000)).isEqualTo(new LimitHistory(1000));
-        apply(new LimitHistory(1000));
-        assertThat(upkeep(1_000_000, 8000)).isNull();
-        assertThat(upkeep(0, Long.MAX_VALUE)).isEqualTo(new LimitHistory(64 << 20));
     }
 
     /** Timestamps are rounded down, so a difference of 500 ms may stand for 499.1 ms. */

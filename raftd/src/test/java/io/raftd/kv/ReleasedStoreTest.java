@@ -62,7 +62,7 @@ class ReleasedStoreTest {
         List<?> events(long from) throws Exception;
     }
 
-    /** The fingerprints are those of the released store, as the test below checks. */
+    /** The fingerprints are those of the first release of each level. */
     @ParameterizedTest
     @CsvSource({
         "2, 1, e24de9c72708c623",
@@ -79,7 +79,7 @@ class ReleasedStoreTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5})
     void agreesWithReleasedClasses(int level) throws Exception {
-        Path built = Releases.ofLevel(level);
+        Path built = Releases.last();
         URL[] classes = {
             built.resolve("raftd/target/classes").toUri().toURL(),
             built.resolve("common/target/classes").toUri().toURL()
@@ -87,7 +87,7 @@ class ReleasedStoreTest {
         try (URLClassLoader released =
                 new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
             for (long seed : LongStream.rangeClosed(1, 12).toArray()) {
-                List<String> expected = transcript(level, seed, new OldStore(released, level));
+                List<String> expected = transcript(level, seed, new OldStore(released));
                 List<String> actual = transcript(level, seed, new NewStore());
                 for (int i = 0; i < expected.size(); i++) {
                     assertThat(actual.get(i)).as("seed %d", seed).isEqualTo(expected.get(i));
@@ -199,15 +199,12 @@ class ReleasedStoreTest {
         private final Method apply;
         private final Method query;
         private final Method write;
-        private final int level;
 
-        OldStore(ClassLoader released, int level) throws ReflectiveOperationException {
-            this.level = level;
-            String commands = level < 3 ? "io.raftd.kv" : "io.raftd.kv.command";
-            String ports = level < 3 ? "io.raftd.node" : "io.raftd.node.port";
+        OldStore(ClassLoader released) throws ReflectiveOperationException {
+            String commands = "io.raftd.kv.command";
+            String ports = "io.raftd.node.port";
             Class<?> type = released.loadClass("io.raftd.kv.KeyValueStore");
-            Class<?> entry = released.loadClass(
-                    level < 3 ? "io.raftd.raft.Entry" : "io.raftd.raft.model.Entry");
+            Class<?> entry = released.loadClass("io.raftd.raft.model.Entry");
             store = type.getConstructor().newInstance();
             totals = released.loadClass(commands + ".Query$Totals")
                     .getConstructor()
@@ -253,32 +250,18 @@ class ReleasedStoreTest {
             if (!(Boolean) call(reader, "keepsHistory") || first > revision()) {
                 return events;
             }
-            if (level >= 4) {
-                Class<?> quota = store.getClass().getClassLoader().loadClass("io.raftd.work.Quota");
-                Object unlimited = quota.getConstructor(long.class).newInstance(Long.MAX_VALUE);
-                Object cursor = changes(reader, first);
-                Method advance = cursor.getClass().getMethod("advance", quota);
-                while ((Boolean) advance.invoke(cursor, unlimited)) {
-                    events.add(call(cursor, "change"));
-                }
-            } else {
-                try (AutoCloseable history = (AutoCloseable) call(reader, "history")) {
-                    Object cursor = history.getClass()
-                            .getMethod("cursor", long.class, long.class)
-                            .invoke(history, first, 0);
-                    while ((Boolean) call(cursor, "advance")) {
-                        events.add(call(cursor, "change"));
-                    }
-                }
+            Class<?> quota = store.getClass().getClassLoader().loadClass(Quota.class.getName());
+            Object unlimited = quota.getConstructor(long.class).newInstance(Long.MAX_VALUE);
+            Object cursor = changes(reader, first);
+            Method advance = cursor.getClass().getMethod("advance", quota);
+            while ((Boolean) advance.invoke(cursor, unlimited)) {
+                events.add(call(cursor, "change"));
             }
             return events;
         }
 
         private Object changes(Object reader, long first) throws ReflectiveOperationException {
             Class<?> type = reader.getClass();
-            if (level == 4) {
-                return type.getMethod("changes", long.class, long.class).invoke(reader, first, 0);
-            }
             Class<?> range = type.getClassLoader().loadClass("io.raftd.keys.KeyRange");
             Object all = range.getMethod("prefix", byte[].class).invoke(null, (Object) new byte[0]);
             return type.getMethod("changes", long.class, long.class, range)

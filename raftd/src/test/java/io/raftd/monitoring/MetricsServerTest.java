@@ -185,8 +185,8 @@ class MetricsServerTest {
                 sample.totals()
                         .requests()
                         .values()
-                        .forEach(meter -> meter.record(
-                                Response.newBuilder().setPreciseCode(code.number()), 1));
+                        .forEach(meter ->
+                                meter.record(Response.newBuilder().setCode(code.number()), 1));
             }
         }
         run(sample);

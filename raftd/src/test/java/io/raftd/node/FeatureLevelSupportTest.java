@@ -36,7 +36,7 @@ class FeatureLevelSupportTest {
                 capabilities.put(member(i + 1).replica(), new PeerCapabilities(levels[i], 0));
             }
         }
-        return FeatureLevelSupport.of(c, capabilities, c.featureLevel());
+        return FeatureLevelSupport.of(c, capabilities);
     }
 
     @Test
@@ -53,8 +53,8 @@ class FeatureLevelSupportTest {
 
     @Test
     void memberWithUnknownLevelHoldsLevelBack() {
-        assertThat(support(CLUSTER, 2, 0, 2))
-                .isEqualTo(new FeatureLevelSupport(1, List.of(new Laggard("n2", 0))));
+        assertThat(support(CLUSTER.atLevel(5), 6, 0, 6))
+                .isEqualTo(new FeatureLevelSupport(5, List.of(new Laggard("n2", 0))));
         assertThat(support(CLUSTER.atLevel(2), 2, 0, 2))
                 .as("no member holds back a level that the cluster has already reached")
                 .isEqualTo(new FeatureLevelSupport(2, List.of()));
@@ -63,9 +63,9 @@ class FeatureLevelSupportTest {
     @Test
     void silentMemberDoesNotHoldBackALevelToWhichTheClusterWouldRise() {
         Map<ReplicaId, PeerCapabilities> own =
-                Map.of(member(1).replica(), new PeerCapabilities(3, 0));
-        assertThat(FeatureLevelSupport.of(CLUSTER, own, 3))
-                .isEqualTo(new FeatureLevelSupport(3, List.of()));
+                Map.of(member(1).replica(), new PeerCapabilities(Configuration.BASE_LEVEL, 0));
+        assertThat(FeatureLevelSupport.of(CLUSTER, own))
+                .isEqualTo(new FeatureLevelSupport(Configuration.BASE_LEVEL, List.of()));
     }
 
     @Test

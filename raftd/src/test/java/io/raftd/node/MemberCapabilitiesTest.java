@@ -60,28 +60,11 @@ class MemberCapabilitiesTest {
 
     @Test
     void earlierLimitCountsUntilItsMemberReportsOrLeaves() {
-        capabilities.recall(Map.of(N2.replica().disk(), 5L, N3.replica().disk(), 1L), Map.of());
+        capabilities.recall(Map.of(N2.replica().disk(), 5L, N3.replica().disk(), 1L));
         assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(5);
         assertThat(capabilities.known()).containsOnlyKeys(N1.replica());
         capabilities.met(N2.replica(), OTHER);
         assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(10);
-    }
-
-    @Test
-    void earlierLevelAllowsARiseButNoEntries() {
-        capabilities.recall(Map.of(), Map.of(N2.replica().disk(), 2L));
-        assertThat(capabilities.common()).isEqualTo(2);
-        assertThat(capabilities.supports(N2.replica(), 2)).isFalse();
-        capabilities.met(N2.replica(), OTHER);
-        assertThat(capabilities.common()).isEqualTo(1);
-    }
-
-    @Test
-    void memberThatReturnsOnAnotherDiskInheritsNoLevel() {
-        capabilities.recall(Map.of(), Map.of(N2.replica().disk(), 2L));
-        Member again = new Member(new ReplicaId("n2", new UUID(9, 9)), N2.address());
-        capabilities.use(Configuration.of(List.of(N1, again)));
-        assertThat(capabilities.common()).isEqualTo(1);
     }
 
     @Test

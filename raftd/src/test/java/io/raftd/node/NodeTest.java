@@ -113,7 +113,7 @@ class NodeTest {
             runDiskJobs();
         }
         assertThat(node.status().role()).isEqualTo(RoleName.LEADER);
-        assertThat(node.status().log().appliedIndex()).isEqualTo(2);
+        assertThat(node.status().log().appliedIndex()).isEqualTo(3);
     }
 
     private void turn() {
@@ -170,7 +170,7 @@ class NodeTest {
         runDiskJobs();
         turn();
         assertThat(answers).hasSize(1);
-        assertThat(open(files.powerLost()).recovered().log().lastIndex()).isEqualTo(3);
+        assertThat(open(files.powerLost()).recovered().log().lastIndex()).isEqualTo(4);
     }
 
     @Case("S35")
@@ -182,11 +182,11 @@ class NodeTest {
         turn();
         runDiskJobs();
         node.offer(new Input.Read(new Query.Get(KEY), false, new RecordingReply<>()));
-        for (int applied = 3; applied < 7; applied++) {
+        for (int applied = 4; applied < 8; applied++) {
             turn();
-            assertThat(node.status().log().commitIndex()).isEqualTo(7);
+            assertThat(node.status().log().commitIndex()).isEqualTo(8);
             assertThat(node.status().log().appliedIndex()).isEqualTo(applied);
-            assertThat(answers).hasSize(applied - 2);
+            assertThat(answers).hasSize(applied - 3);
         }
         turn();
         assertThat(answers).hasSize(6);
@@ -294,7 +294,7 @@ class NodeTest {
         turn();
         assertThat(node.status().log().lastIndex())
                 .as("one command fills the inbox")
-                .isEqualTo(3);
+                .isEqualTo(4);
         finish();
         assertThat(answers).containsExactly("uploader", "bystander", "uploader", "uploader");
     }
@@ -309,7 +309,7 @@ class NodeTest {
             }
         });
         finish();
-        assertThat(node.status().log().lastIndex()).isEqualTo(3);
+        assertThat(node.status().log().lastIndex()).isEqualTo(4);
     }
 
     @Test
@@ -342,7 +342,7 @@ class NodeTest {
         byte[] command = CommandCodec.encode(new Proposal(stamp, new Command.Increment(KEY, 1)));
         node.offer(Input.Propose.urgent(command, 1, new RecordingReply<>()));
         turn();
-        assertThat(node.status().log().lastIndex()).isEqualTo(4);
+        assertThat(node.status().log().lastIndex()).isEqualTo(5);
     }
 
     @Test

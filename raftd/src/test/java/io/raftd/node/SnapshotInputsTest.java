@@ -74,7 +74,7 @@ class SnapshotInputsTest {
                     new KeyValueStore(),
                     disk::add,
                     background::add,
-                    background::add,
+                    disk::add,
                     reads::add,
                     completed::add,
                     UUID::randomUUID,
@@ -121,7 +121,7 @@ class SnapshotInputsTest {
             now = Math.max(now, node.nextTurn());
             settle();
         }
-        assertThat(node.status().log().appliedIndex()).isEqualTo(2);
+        assertThat(node.status().log().appliedIndex()).isEqualTo(3);
     }
 
     private void turn() {
@@ -287,18 +287,18 @@ class SnapshotInputsTest {
     @Test
     void repeatedRequestReusesSnapshot() {
         write(10);
-        Answers<Snapshot> first = take(3);
+        Answers<Snapshot> first = take(4);
         write(10);
-        Answers<Snapshot> again = take(3);
-        Answers<Snapshot> newer = take(4);
+        Answers<Snapshot> again = take(4);
+        Answers<Snapshot> newer = take(5);
         assertThat(first.isEmpty() && again.isEmpty() && newer.isEmpty()).isTrue();
         background.remove().run();
         settleForeground();
-        assertThat(first.value().index()).isEqualTo(3);
+        assertThat(first.value().index()).isEqualTo(4);
         assertThat(newer.isEmpty()).isTrue();
         settle();
         assertThat(again.value()).isEqualTo(first.value());
-        assertThat(newer.value().index()).isEqualTo(4);
+        assertThat(newer.value().index()).isEqualTo(5);
         int operations = files.operations();
         assertThat(taken())
                 .as("nothing was applied after the newest snapshot")
@@ -408,7 +408,7 @@ class SnapshotInputsTest {
         Snapshot taken = taken();
         assertThat(read(3, 2, 0, 10).refusal().message())
                 .isEqualTo("this node has no snapshot at index 3, term 2;"
-                        + " its newest is at index 3");
+                        + " its newest is at index 4");
         for (long offset : new long[] {-1, taken.bytes() + 1, Long.MIN_VALUE, Long.MAX_VALUE}) {
             assertThat(read(taken, offset, 10).refusal().reason()).isEqualTo(Reason.INVALID);
         }
@@ -438,7 +438,7 @@ class SnapshotInputsTest {
         Answers<SnapshotPart> read = read(taken, 0, 10);
         settle();
         assertThat(read.refusal().reason()).isEqualTo(Reason.FAILED);
-        assertThat(read.refusal().message()).startsWith("cannot read snapshot (3,1): ");
+        assertThat(read.refusal().message()).startsWith("cannot read snapshot (4,1): ");
     }
 
     @Test
@@ -459,7 +459,7 @@ class SnapshotInputsTest {
         pass(1);
         assertThat(stored()).hasSize(1);
         assertThat(read(old, 20, 10).refusal().message())
-                .isEqualTo("this node has no snapshot at index 3, term 1;"
+                .isEqualTo("this node has no snapshot at index 4, term 1;"
                         + " its newest is at index " + newer.index());
     }
 
@@ -517,7 +517,10 @@ class SnapshotInputsTest {
         }
         long index = taken().index();
         assertThat(node.status().log().firstIndex()).isEqualTo(index - 32);
-        assertThat(files.used()).isLessThan(36L << 20);
+        assertThat(files.list("log").stream()
+                        .mapToLong(name -> files.bytes("log/" + name).length)
+                        .sum())
+                .isLessThan(36L << 20);
     }
 
     @Test

@@ -45,7 +45,6 @@ class StateLimitTest {
             0);
     private final SizedMachine state = new SizedMachine();
     private final AppliedState machine = new AppliedState(state, 0);
-    private boolean grace;
     private long others = Long.MAX_VALUE;
 
     /** A fake state machine. The test sets its size, and how much each command would add. */
@@ -113,7 +112,7 @@ class StateLimitTest {
         if (machine.applied() == 0) {
             machine.apply(List.of(GENESIS), new Quota(1), (applied, result) -> {});
         }
-        StateBudget budget = new StateBudget(MAX, chosen, MAX).withGrace(() -> grace);
+        StateBudget budget = new StateBudget(MAX, chosen, MAX);
         Refusal refusal = new StateLimit(
                         raft,
                         machine,
@@ -192,14 +191,14 @@ class StateLimitTest {
 
     @Test
     void isFullOnlyWhereWritesAreRefused() {
-        StateBudget budget = new StateBudget(MAX, false, MAX).withGrace(() -> grace);
+        StateBudget budget = new StateBudget(MAX, false, MAX);
         StateLimit limit = new StateLimit(
                 raft, machine, budget, state -> new MemberCapabilities.Limit(others, "", false));
         state.heapBytes = MAX - MIB;
         assertThat(limit.size().full()).isFalse();
         state.heapBytes = MAX - 1000;
         assertThat(limit.size().full()).isTrue();
-        grace = true;
+        state.heapBytes = MAX + 2 * MIB;
         assertThat(limit.size().full()).isFalse();
     }
 
@@ -207,14 +206,6 @@ class StateLimitTest {
     void sessionsDoNotDoubleTheLimit() {
         state.sessionBytes = 2 * MIB;
         assertThat(refused(MAX + 2 * MIB, 1000)).isEqualTo(Reason.STATE_FULL);
-    }
-
-    @Test
-    void graceDoublesOnlyTheDefaultLimit() {
-        grace = true;
-        assertThat(refused(MAX, 1000)).isNull();
-        assertThat(refused(2 * MAX, 1000)).isEqualTo(Reason.STATE_FULL);
-        assertThat(refused(true, MAX, 1000, 0)).isEqualTo(Reason.STATE_FULL);
     }
 
     @Test

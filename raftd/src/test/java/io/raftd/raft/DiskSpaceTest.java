@@ -3,7 +3,6 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.ReplicaId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,24 +54,6 @@ class DiskSpaceTest {
         five.at("n1").disk.full = true;
         five.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(five.leader()).isEqualTo("n3");
-    }
-
-    /**
-     * A node that does not report its disk space is running an older raftd. As leader, such a node
-     * would not hand over even if its own disk were full.
-     */
-    @Test
-    void noTransferToNodesThatDoNotReportDiskSpace() {
-        cluster.lose(m -> m instanceof AppendReply r && r.full() != null);
-        cluster.at("n1").disk.full = true;
-        for (int i = 0; i < 20; i++) {
-            cluster.elapse(TestCluster.HEARTBEAT);
-            for (ReplicaId old : new ReplicaId[] {N2, N3}) {
-                cluster.step(new AppendReply(old, N1, 1, 2, 0, null, 50));
-            }
-        }
-        assertThat(cluster.leader()).isEqualTo("n1");
-        assertThat(cluster.raft("n1").diskSpace().blocking()).containsExactly(N1);
     }
 
     @Test

@@ -36,8 +36,6 @@ class CoordinationRequestsTest {
     private final DrivenStore store = new DrivenStore(server.store);
     private EmbeddedChannel client = server.client();
 
-    private int level;
-
     private void send(long id, String text) throws IOException {
         client.writeInbound(ServerFixture.frame(
                 id, TextFormat.parse(text, Request.class).toBuilder(), Frame.EMPTY));
@@ -46,8 +44,6 @@ class CoordinationRequestsTest {
     private void turn() {
         for (Input input = server.inputs.poll(); input != null; input = server.inputs.poll()) {
             if (input instanceof Input.Propose write) {
-                assertThat(write.featureLevel()).isBetween(MvccCommand.LEVEL, server.usableLevel);
-                level = Math.max(level, write.featureLevel());
                 write.reply().done(store.apply(write.command()));
             } else if (input instanceof Input.Read read) {
                 read.executor().execute(() -> read.reply().done(server.store.query(read.query())));
@@ -230,17 +226,13 @@ class CoordinationRequestsTest {
         connect(AccessRole.WRITER);
         call("txn {" + attach + "}", ErrorCode.DENIED);
         call("txn {prefix: 'db/' " + attach + "}", ErrorCode.DENIED);
-        assertThat(level).isEqualTo(2);
     }
 
     @Test
-    void fromLevel3ALeaseBelongsToThePrefixThatWasGrantedIt() throws IOException {
-        server.usableLevel = 3;
+    void aLeaseBelongsToThePrefixThatWasGrantedIt() throws IOException {
         call("lease {grant {id: 6 ttl_ms: 5000}}", ErrorCode.OK);
-        assertThat(level).as("a lease without an owner").isEqualTo(2);
         call("lease {grant {id: 7 ttl_ms: 5000} prefix: 'db/'}", ErrorCode.OK);
         call("lease {renew {ids: 7} prefix: 'db/'}", ErrorCode.OK);
-        assertThat(level).isEqualTo(3);
         connect(AccessRole.WRITER);
         call("lease {grant {id: 8 ttl_ms: 5000}}", ErrorCode.OK);
         for (String request : List.of(
@@ -279,7 +271,6 @@ class CoordinationRequestsTest {
         ServerFixture.expect(client, 1, ErrorCode.OK);
         ServerFixture.expect(client, 2, ErrorCode.COMPARE_FAILED);
         assertThat(server.services.store().totals().keys()).isOne();
-        assertThat(level).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -289,8 +280,7 @@ class CoordinationRequestsTest {
                 "lease {prefix: '%s' revoke {id: 7}}",
                 "lease {prefix: '%s' revoke {id: 7 if_empty: true}}"
             })
-    void fromLevel4APendingGrantProtectsItsLease(String request) throws IOException {
-        server.usableLevel = 4;
+    void aPendingGrantProtectsItsLease(String request) throws IOException {
         send(1, "lease {grant {id: 7 ttl_ms: 5000} prefix: 'db/'}");
         send(2, "session {high: 1 sequence: 1 first_incomplete: 1}" + request.formatted("web/"));
         send(3, request.formatted("db/"));
@@ -298,7 +288,6 @@ class CoordinationRequestsTest {
         ServerFixture.expect(client, 1, ErrorCode.OK);
         ServerFixture.expect(client, 2, ErrorCode.DENIED);
         ServerFixture.expect(client, 3, ErrorCode.OK);
-        assertThat(level).isEqualTo(4);
         var snapshot = new ByteArrayOutputStream();
         server.store.view().writeTo(snapshot);
         assertThat(server.store

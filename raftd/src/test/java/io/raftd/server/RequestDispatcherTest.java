@@ -342,9 +342,7 @@ class RequestDispatcherTest {
         assertThat(response.getLeader().getAddress()).isEqualTo("127.0.0.1:7002");
         assertThat(code == ErrorCode.UNKNOWN_OUTCOME).isEqualTo(reason == Refusal.Reason.UNKNOWN);
         assertThat(code).isNotEqualTo(ErrorCode.OK);
-        boolean isNew = reason == Refusal.Reason.STATE_FULL;
-        assertThat(code == ErrorCode.FAILED).isEqualTo(isNew || reason == Refusal.Reason.FAILED);
-        assertThat(response.getPreciseCode()).isEqualTo(isNew ? 25 : 0);
+        assertThat(code == ErrorCode.FAILED).isEqualTo(reason == Refusal.Reason.FAILED);
     }
 
     @Test

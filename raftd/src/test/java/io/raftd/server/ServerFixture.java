@@ -15,7 +15,6 @@ import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.names.MemberState;
-import io.raftd.node.FeatureLevels;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
@@ -149,11 +148,7 @@ final class ServerFixture {
             Pool.ofBytes("watches", () -> 28 << 20),
             () -> 64 << 20);
 
-    int usableLevel = 2;
-
-    /**
-     * If it is set, the log is committed so far, and the configuration has {@link #usableLevel}.
-     */
+    /** If it is set, the log is committed so far, and the configuration has today's level. */
     long commitIndex = -1;
 
     long appliedIndex = 17;
@@ -181,7 +176,6 @@ final class ServerFixture {
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !stopped && inputs.add(input),
                 report,
-                () -> new FeatureLevels(Configuration.FIRST_LEVEL, usableLevel),
                 services,
                 faults,
                 new EventJournal(
@@ -245,7 +239,9 @@ final class ServerFixture {
                 new LogPosition(1, 20, 3, 19, commitIndex < 0 ? 18 : commitIndex, appliedIndex),
                 new NodeStatus.Membership(
                         configurationIndex,
-                        commitIndex < 0 ? configuration : configuration.atLevel(usableLevel),
+                        commitIndex < 0
+                                ? configuration
+                                : configuration.atLevel(Configuration.BASE_LEVEL),
                         List.of(new NodeStatus.Peer(
                                 N2,
                                 15,
@@ -255,8 +251,7 @@ final class ServerFixture {
                                 new NodeStatus.SnapshotProgress(
                                         snapshot, 300, snapshot.bytes(), null),
                                 new Pace(0L, 0, 2_000_000_000L))),
-                        Map.of(),
-                        usableLevel),
+                        Map.of()),
                 new NodeStatus.Snapshots(
                         snapshot,
                         new NodeStatus.SnapshotProgress(snapshot, 200, snapshot.bytes(), 50L),

@@ -45,7 +45,6 @@ class UsersTest {
 
     @BeforeEach
     void protect() throws IOException {
-        server.usableLevel = 4;
         server.commitIndex = 0;
         change("ADD_ROLE role: 'team'");
         change("GRANT_PERMISSION role: 'team'"
@@ -347,8 +346,6 @@ class UsersTest {
         refused(
                 "GRANT_PERMISSION role: 'team' permission {keys {key: 'b' end: 'a'}}",
                 ErrorCode.INVALID);
-        server.usableLevel = 3;
-        refused("ADD_ROLE role: 'new'", ErrorCode.REFUSED);
         assertThat(accounts()).isSameAs(before);
     }
 

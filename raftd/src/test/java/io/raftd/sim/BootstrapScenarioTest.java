@@ -105,26 +105,6 @@ class BootstrapScenarioTest {
     }
 
     @Test
-    void nodeWithAFullDiskOutlivesTheRiseOfTheFeatureLevel() {
-        Simulator world = Simulator.operated(SimPlan.calm(1, 3), 3, 0, 200);
-        world.run(5 * SECOND);
-        SimNode full = world.node("n3");
-        full.files().space().setFree(0);
-        full.prioritize(0);
-        world.run(5 * SECOND);
-        for (SimNode node : world.nodes().subList(0, 2)) {
-            node.kill();
-            node.commandLine().autopilot(true);
-            node.startIfDown();
-        }
-        world.run(20 * SECOND);
-
-        assertThat(world.invariants().committedConfiguration().featureLevel()).isEqualTo(4);
-        assertThat(full.starts()).isOne();
-        assertThat(status(full).alarms().full()).isTrue();
-    }
-
-    @Test
     void nodeDoesNotSpinWhileBootstrapWaitsForDisk() {
         Simulator world = new Simulator(SimPlan.calm(1, 3));
         world.start();

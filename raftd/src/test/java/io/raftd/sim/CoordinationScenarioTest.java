@@ -37,7 +37,7 @@ class CoordinationScenarioTest {
     private static final long LEASE = 7;
     private static final Renew RENEW = new Renew(List.of(LEASE));
 
-    private final Scenario cluster = Scenario.forCoordination(MAX_STATE);
+    private final Scenario cluster = Scenario.withEagerSnapshots(3, MAX_STATE);
 
     private CapturedReply<StateMachine.Result> propose(Command command) {
         return cluster.propose(cluster.leader(), SessionStamp.NONE, command);

@@ -41,14 +41,15 @@ class ElectionScenarioTest {
         long last = lastIndex(voter);
         RequestVote asked = new RequestVote(replica(first), replica(voter), 5, last, 1, true);
         RequestVote longer = new RequestVote(replica(rival), replica(voter), 5, last + 9, 4, true);
-        first.kill();
-        rival.kill();
+        first.pause();
+        rival.pause();
         List<Message> seen = cluster.watch(VoteReply.class::isInstance);
 
         cluster.deliver(asked);
         cluster.await("the voter answers the first request", SECOND, () -> seen.size() == 1);
         voter.losePower();
         voter.start();
+        cluster.run(Scenario.ROUND_TRIP);
         cluster.deliver(longer);
         cluster.deliver(asked);
         cluster.await("the voter answers two more requests", SECOND, () -> seen.size() == 3);

@@ -80,8 +80,8 @@ public enum Fault {
     DEATH_IN_RECOVERY(ProcessFaults::deathInRecovery),
     /** A process is killed and started over and over. */
     RESTART_LOOP(ProcessFaults::restartLoop),
-    /** The operator temporarily downgrades one node or all nodes to feature level 1. */
-    DOWNGRADE(ProcessFaults::downgrade),
+    /** A release of a lower feature level creates the cluster, and is upgraded sooner or later. */
+    OLD_RELEASE(ProcessFaults::oldRelease),
     /** A process receives SIGTERM, and is restarted some time after it exits. */
     STOP(ProcessFaults::stop),
     /** A process is paused with SIGSTOP. Its input queues up until SIGCONT. */

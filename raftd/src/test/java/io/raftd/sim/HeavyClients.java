@@ -97,7 +97,6 @@ final class HeavyClients {
 
     private void propose(Transaction transaction) {
         byte[] encoded = CommandCodec.encode(new Proposal(SessionStamp.NONE, transaction));
-        world.releases().needs(encoded, MvccCommand.LEVEL);
         SimNode leader = world.leader();
         if (leader != null) {
             world.network()

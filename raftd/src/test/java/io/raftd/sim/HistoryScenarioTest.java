@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a follower has, and answers, while and after it catches up from a snapshot at level 4. */
 class HistoryScenarioTest {
-    private final Scenario cluster = Scenario.forCoordination(1L << 30);
+    private final Scenario cluster = Scenario.withEagerSnapshots(3, 1L << 30);
     private final SimNode leader = cluster.leader();
     private final SimNode lagging = cluster.followers().get(0);
 

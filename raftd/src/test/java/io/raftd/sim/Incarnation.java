@@ -28,13 +28,11 @@ import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.LogSummary;
-import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
@@ -52,9 +50,7 @@ import io.raftd.transport.PeerLinks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +96,8 @@ final class Incarnation implements NodeHost {
      * The highest feature level that each peer supports, as announced to this process. A feature
      * level is a version number for replicated data.
      */
-    private final Map<ReplicaId, Integer> peerLevels = new HashMap<>();
-
     private @Nullable NodeStatus status;
+
     private boolean listening;
     private boolean dead;
     private boolean hadDiskFault;
@@ -163,9 +158,9 @@ final class Incarnation implements NodeHost {
     private void check(StoredData stored) {
         List<Entry> log = read(stored.opened());
         if (recovered.snapshot() != null) {
-            world.releases().stored(machine, recovered.snapshot().point());
+            MixedReleases.stored(machine, recovered.snapshot().point().configuration());
         }
-        world.releases().stored(machine, log);
+        MixedReleases.stored(machine, log);
         if (recovered.damage() == null) {
             watched.durableState().recovered(recovered, log);
         }
@@ -261,7 +256,11 @@ final class Incarnation implements NodeHost {
                 storage,
                 storage,
                 new WatchedSnapshots(ports.snapshots(), watched.durableState(), world),
-                new WatchedStore((KeyValueStore) ports.machine(), watched, world.coordination()),
+                new WatchedStore(
+                        (KeyValueStore) ports.machine(),
+                        watched,
+                        world.coordination(),
+                        machine.release() == MixedReleases.NEW),
                 ports.events().andThen(this::decided));
     }
 
@@ -473,7 +472,6 @@ final class Incarnation implements NodeHost {
             world.priorities().handedTo(e.target().node());
         }
         if (event instanceof Event.ConfigurationChanged e) {
-            checkLevel(e.configuration());
             if (status != null && status.role() == RoleName.LEADER && status.term() == e.term()) {
                 world.autopilot().changed(this, machine, status, e.configuration());
             }
@@ -482,45 +480,9 @@ final class Incarnation implements NodeHost {
                 .add(machine.id(), event, event.getClass().getName().hashCode() + event.term());
     }
 
-    /**
-     * Checks that a leader raises the cluster's feature level only after every member has announced
-     * support for the new level. An announcement to this process overrides all earlier ones.
-     */
-    private void checkLevel(Configuration next) {
-        Configuration before = status == null ? null : status.membership().configuration();
-        int level = next.featureLevel();
-        if (before == null
-                || before.featureLevel() >= level
-                || node.status().role() != RoleName.LEADER) {
-            return;
-        }
-        for (Member m : next.members()) {
-            boolean isSelf = m.replica().equals(recovered.self());
-            int supported = isSelf
-                    ? machine.release()
-                    : peerLevels.getOrDefault(
-                            m.replica(), world.releases().highestAnnounced(m.replica()));
-            Violation.unless(
-                    supported >= level,
-                    "Feature level: %s raises the level to %d, but %s reported that it"
-                            + " supports only %d",
-                    machine.id(),
-                    level,
-                    m.replica(),
-                    supported);
-        }
-    }
-
     /** Handles a handshake in which a peer announces its feature level. */
     void met(ReplicaId peer, PeerCapabilities capabilities) {
-        peerLevels.put(peer, capabilities.featureLevel());
-        world.releases().announced(peer, capabilities.featureLevel());
-        if (machine.release() == MixedReleases.OLD) {
-            // That release leaves the files with the members' reports as they are.
-            offer(new Input.Met(peer, capabilities));
-        } else {
-            assembly.met(peer, capabilities);
-        }
+        assembly.met(peer, capabilities);
     }
 
     void stallUntil(long time, Runnable onEffect) {

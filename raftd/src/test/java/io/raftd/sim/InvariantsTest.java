@@ -84,8 +84,7 @@ class InvariantsTest {
                         s.membership().index(),
                         s.membership().configuration(),
                         peers,
-                        s.membership().capabilities(),
-                        s.membership().usableLevel()),
+                        s.membership().capabilities()),
                 s.snapshots(),
                 s.machine(),
                 s.alarms(),
@@ -96,7 +95,7 @@ class InvariantsTest {
     /** Each row exceeds one of the default limits. */
     @ParameterizedTest
     @CsvSource({
-        "bytes of commands,     4097,        0,        0,  0, 0,       0",
+        "bytes of commands,     5000,        0,        0,  0, 0,       0",
         "bytes before the disk,    0, 10000000,        0,  0, 0,       0",
         "bytes of the tail,        0,        0, 33554433,  0, 0,       0",
         "messages held,            0,        0,        0, 43, 0,       0",

@@ -30,7 +30,7 @@ class LargeEntryScenarioTest {
     private static final int KEYS = 100 * BATCH;
     private static final long LEASE = 7;
 
-    private final Scenario cluster = Scenario.forCoordination(64 << 20);
+    private final Scenario cluster = Scenario.withEagerSnapshots(3, 64 << 20);
 
     private CapturedReply<StateMachine.Result> propose(Command command) {
         return cluster.propose(cluster.leader(), SessionStamp.NONE, command);

@@ -107,7 +107,7 @@ class LeaseScenarioTest {
         old.resume();
         cluster.run(SECOND);
         Answer answer = waiting.value();
-        assertThat(answer == null || ((Got) answer).revision() == 2).isTrue();
+        assertThat(answer == null || ((Got) answer).revision() == 3).isTrue();
     }
 
     /** Shows a documented limitation: the lease is unsafe if the leader's clock stops. */
@@ -125,7 +125,7 @@ class LeaseScenarioTest {
         cluster.write();
         old.resume();
         cluster.await("the request is answered", SECOND, waiting::isAnswered);
-        assertThat(waiting.value()).extracting(a -> ((Got) a).revision()).isEqualTo(1L);
+        assertThat(waiting.value()).extracting(a -> ((Got) a).revision()).isEqualTo(2L);
     }
 
     @Case("S7")

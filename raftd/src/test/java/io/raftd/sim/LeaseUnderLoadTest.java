@@ -115,7 +115,7 @@ class LeaseUnderLoadTest {
                 calm.snapshots(),
                 calm.network(),
                 calm.clocks(),
-                EnumSet.of(Fault.DOWNGRADE),
+                EnumSet.noneOf(Fault.class),
                 calm.faultEvery(),
                 0,
                 false));

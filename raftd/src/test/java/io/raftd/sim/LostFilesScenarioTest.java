@@ -98,7 +98,7 @@ class LostFilesScenarioTest {
     private static void offerWrite(Scenario cluster, SimNode node) {
         byte[] put = CommandCodec.encode(
                 new Proposal(cluster.stamp(node), new Command.Put(new byte[1], VALUE)));
-        node.offer(new Input.Propose(put, MixedReleases.OLD, new CapturedReply<>()));
+        node.offer(new Input.Propose(put, new CapturedReply<>()));
     }
 
     @Case("S60")
@@ -207,9 +207,7 @@ class LostFilesScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void compactionUnblocksARepairWhoseSnapshotLacksTheHistory(int victims) {
-        Scenario cluster = Scenario.forCoordination(1L << 30);
-        cluster.nodes().forEach(node -> node.install(MvccCommand.LARGE_HISTORY_LEVEL));
-        cluster.world().settle();
+        Scenario cluster = Scenario.ofRelease(3, MvccCommand.LARGE_HISTORY_LEVEL);
         commit(cluster, new MvccCommand.LimitHistory(MvccCommand.SMALL_HISTORY_BYTES));
         fill(cluster, 300);
         cluster.run(SECOND);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class NewMemberScenarioTest {
     /** A cluster whose log is compacted, and an empty node that is about to receive a snapshot. */
     private static final class Join {
-        final Scenario cluster = Scenario.forCoordination(1L << 30);
+        final Scenario cluster = Scenario.withEagerSnapshots(3, 1L << 30);
         final SimNode leader = cluster.leader();
         final SimNode joiner = cluster.followers().get(0);
 

@@ -209,13 +209,20 @@ final class ProcessFaults {
         });
     }
 
-    static void downgrade(FaultInstance fault) {
-        List<SimNode> nodes = fault.random().withProbability(0.5)
-                ? fault.world().nodes()
-                : List.of(fault.victim());
+    static void oldRelease(FaultInstance fault) {
+        List<SimNode> nodes = fault.world().nodes();
+        if (nodes.stream().anyMatch(SimNode::hasJoined)) {
+            return;
+        }
+        int level = 1 + (int) fault.random().below(MixedReleases.NEW - 1);
         for (SimNode node : nodes) {
-            fault.tookEffectIf(node.install(MixedReleases.OLD));
-            fault.undo(() -> node.install(MixedReleases.NEW));
+            node.install(level);
+            fault.undo(() -> fault.tookEffectIf(node.install(MixedReleases.NEW)));
+        }
+        if (fault.random().withProbability(0.5)) {
+            fault.repeat(
+                    fault.about(20 * fault.world().settings().electionTimeout()),
+                    () -> fault.tookEffectIf(fault.victim().install(MixedReleases.NEW)));
         }
     }
 

@@ -57,6 +57,6 @@ class ReadScenarioTest {
                 .extracting(CapturedReply::value)
                 .filteredOn(Objects::nonNull)
                 .isNotEmpty()
-                .allMatch(answer -> ((Got) answer).revision() == WRITES);
+                .allMatch(answer -> ((Got) answer).revision() == 1 + WRITES);
     }
 }

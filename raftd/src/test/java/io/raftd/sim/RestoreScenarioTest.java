@@ -242,7 +242,7 @@ class RestoreScenarioTest {
         for (int i = 6; i < BATCHES; i++) {
             assertThat(step(batch(i))).isInstanceOf(Written.class);
         }
-        assertThat(step(new Commit(ID))).isEqualTo(new Written(1, false, 0));
+        assertThat(step(new Commit(ID))).isEqualTo(new Written(2, false, 0));
         assertRestored(1);
     }
 }

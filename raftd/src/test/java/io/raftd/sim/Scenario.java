@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.SessionStamp;
@@ -20,7 +19,6 @@ import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -46,7 +44,12 @@ final class Scenario {
     }
 
     private Scenario(SimPlan plan, StateBudget state) {
+        this(plan, state, MixedReleases.NEW);
+    }
+
+    private Scenario(SimPlan plan, StateBudget state, int release) {
         world = new Simulator(plan);
+        world.nodes().forEach(node -> node.install(release));
         world.state(state);
         world.start();
         world.settle();
@@ -62,9 +65,10 @@ final class Scenario {
         return new Scenario(SimPlan.calm(nodes, nodes).withEagerSnapshots());
     }
 
-    /** Returns a cluster whose nodes can be downgraded to feature level 1. */
-    static Scenario ofReleases(int nodes) {
-        return new Scenario(SimPlan.calm(nodes, nodes).withFaults(EnumSet.of(Fault.DOWNGRADE)));
+    /** Returns a cluster of the release with this feature level. It takes frequent snapshots. */
+    static Scenario ofRelease(int nodes, int level) {
+        return new Scenario(
+                SimPlan.calm(nodes, nodes).withEagerSnapshots(), StateBudget.UNLIMITED, level);
     }
 
     /**
@@ -74,16 +78,6 @@ final class Scenario {
     static Scenario withEagerSnapshots(int nodes, long maxState) {
         return new Scenario(
                 SimPlan.calm(nodes, nodes).withEagerSnapshots(),
-                new StateBudget(maxState, false, maxState));
-    }
-
-    /**
-     * Returns a cluster that can raise its feature level. It takes frequent snapshots, and limits
-     * its state to {@code maxState} bytes.
-     */
-    static Scenario forCoordination(long maxState) {
-        return new Scenario(
-                SimPlan.calm(3, 3).withEagerSnapshots().withFaults(EnumSet.of(Fault.DOWNGRADE)),
                 new StateBudget(maxState, false, maxState));
     }
 
@@ -165,7 +159,7 @@ final class Scenario {
     CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
         CapturedReply<Result> reply = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        int level = command instanceof MvccCommand ? MixedReleases.NEW : MixedReleases.OLD;
+        int level = command.featureLevel();
         assertThat(node.offer(new Input.Propose(encoded, level, reply))).isTrue();
         return reply;
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SessionScenarioTest {
     private static final Command INCREMENT = new Command.Increment("n".getBytes(UTF_8), 1);
-    private static final Result ONCE = new Written(1, false, 1);
+    private static final Result ONCE = new Written(2, false, 1);
 
     /** How long an unused session lasts. Time without a leader does not count. */
     private static final long LIFETIME = 600 * SECOND;
@@ -64,7 +64,7 @@ class SessionScenarioTest {
         cluster.nodes().forEach(SimNode::startIfDown);
         SimNode leader = cluster.leader();
         assertThat(done(cluster.propose(leader, cluster.stamp(leader), INCREMENT)))
-                .isEqualTo(new Written(2, true, 2));
+                .isEqualTo(new Written(3, true, 2));
         cluster.world().agree();
     }
 

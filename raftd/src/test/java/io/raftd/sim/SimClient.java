@@ -21,6 +21,7 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Configuration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -110,11 +111,8 @@ final class SimClient {
         Task(Call call) {
             this.call = call;
             this.featureLevel =
-                    call.others().isEmpty() ? world.releases().draw(random) : MvccCommand.LEVEL;
+                    call.others().isEmpty() ? Configuration.FIRST_LEVEL : MvccCommand.LEVEL;
             this.command = call.kind().reads() ? null : command();
-            if (command != null) {
-                world.releases().needs(command, featureLevel);
-            }
         }
 
         private byte[] command() {

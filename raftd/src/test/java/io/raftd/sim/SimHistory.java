@@ -28,9 +28,6 @@ final class SimHistory {
     private final CommittedChanges committed;
     private final HistoryPolicy policy;
 
-    /** Until this time, leaders treat the history as if feature level 4 did not exist. */
-    private final long ledgerUntil;
-
     /** The histories that a sender has read to their start. */
     private final Set<Transfer> complete = new HashSet<>();
 
@@ -51,7 +48,6 @@ final class SimHistory {
         policy = duration == 0
                 ? HistoryPolicy.DEFAULT
                 : new HistoryPolicy(random.pick(List.of(0, 2000, 600_000)));
-        ledgerUntil = random.pick(List.of(0L, 0L, duration / 2, 100 * duration));
         bufferBytes = duration == 0 ? 1 << 20 : random.pick(List.of(4 << 10, 16 << 10));
     }
 
@@ -63,12 +59,6 @@ final class SimHistory {
     StoredData.HistoryOptions options(SimNode node, Executor flush) {
         return new StoredData.HistoryOptions(
                 policy, bufferBytes, bufferBytes / 2, flush, node::note);
-    }
-
-    int level(int usable) {
-        return world.events().now() < ledgerUntil
-                ? Math.min(usable, Snapshot.SEPARATE_HISTORY_LEVEL - 1)
-                : usable;
     }
 
     /** Lets a short window pass. Until then, the leader trims the changes that grow too old. */

@@ -95,8 +95,7 @@ record SimLoad(
                 SnapshotPolicy.DEFAULT,
                 calm.network(),
                 calm.clocks(),
-                // With this fault in the plan, nodes announce their feature levels.
-                EnumSet.of(Fault.DOWNGRADE),
+                EnumSet.noneOf(Fault.class),
                 calm.faultEvery(),
                 0,
                 false);

@@ -72,7 +72,6 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
 
     private void propose(SessionStamp stamp, Command command, Consumer<CommandResult> answered) {
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        world.releases().needs(encoded, MvccCommand.LEVEL);
         SimNode leader = random.withProbability(0.9) ? world.leader() : null;
         send(
                 leader == null ? world.anyNode(random) : leader,

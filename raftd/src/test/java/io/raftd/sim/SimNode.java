@@ -291,7 +291,7 @@ public final class SimNode {
         damage.starting();
         files.faults().takeFailed();
         try {
-            if (release == MixedReleases.OLD && mustBeNew()) {
+            if (mustBeNew()) {
                 note("has a directory that its release refuses, and gets the new one");
                 release = MixedReleases.NEW;
             }
@@ -315,7 +315,7 @@ public final class SimNode {
     /** Returns whether the directory's format is too new for the old raftd release. */
     private boolean mustBeNew() {
         Identity identity = Identity.read(files);
-        return identity != null && identity.format() > MixedReleases.OLD;
+        return identity != null && identity.format() > release;
     }
 
     int priority() {
@@ -516,7 +516,7 @@ public final class SimNode {
     void receive(Message message) {
         if (process != null) {
             if (message.to().equals(process.recovered().self())) {
-                world.releases().received(this, message);
+                MixedReleases.received(this, message);
             }
             process.wire().met(message.from());
             process.offer(new Input.Received(message));

@@ -129,11 +129,6 @@ public record SimPlan(
                 enabled);
     }
 
-    /** Returns whether nodes announce their feature levels, without which the level cannot rise. */
-    boolean hasHandshakes() {
-        return coordination || faults.contains(Fault.DOWNGRADE);
-    }
-
     SimPlan withSizes(Sizes others) {
         return new SimPlan(
                 seed,

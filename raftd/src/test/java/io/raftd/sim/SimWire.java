@@ -54,13 +54,12 @@ final class SimWire implements PeerNetwork {
     }
 
     /**
-     * Returns whether the peer is connected, and starts a handshake if not. Handshakes are
-     * simulated only if feature levels matter in the run. A connection closes when either process
-     * exits. Without a connection, messages are lost.
+     * Returns whether the peer is connected, and starts a handshake if not. A connection closes
+     * when either process exits. Without a connection, messages are lost.
      */
     private boolean isConnected(SimNode to) {
         int process = to.starts();
-        if (!world.plan().hasHandshakes() || Objects.equals(connected.get(to), process)) {
+        if (Objects.equals(connected.get(to), process)) {
             return true;
         }
         world.network().send(from.endpoint(), to.endpoint(), () -> {
@@ -82,7 +81,7 @@ final class SimWire implements PeerNetwork {
      * time of connecting.
      */
     private boolean isOpen(SimNode to, int process) {
-        return !world.plan().hasHandshakes() || to.starts() == process;
+        return to.starts() == process;
     }
 
     @Override

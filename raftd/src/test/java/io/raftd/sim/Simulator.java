@@ -48,7 +48,6 @@ public final class Simulator {
     private final List<SimClient> clients = new ArrayList<>();
     private final Workload workload;
     private final CoordinationWorkload coordination;
-    private final MixedReleases releases;
     private final Map<Fault, Long> faultCounts = new EnumMap<>(Fault.class);
     private final SimOperator operator;
     private final RestoreClient restores = new RestoreClient(this);
@@ -139,7 +138,6 @@ public final class Simulator {
                         + plan.clients()
                         + (plan.coordination() ? CoordinationWorkload.CLIENTS : 0));
         workload = new Workload(random.fork("workload"));
-        releases = new MixedReleases(plan.faults().contains(Fault.DOWNGRADE), nodes);
         operator = new SimOperator(this, random.fork("operator"));
         List<Listed> bootstrap = new ArrayList<>();
         for (int i = 0; i < plan.nodes(); i++) {
@@ -217,10 +215,6 @@ public final class Simulator {
 
     CoordinationWorkload coordination() {
         return coordination;
-    }
-
-    MixedReleases releases() {
-        return releases;
     }
 
     public List<SimNode> nodes() {
@@ -513,7 +507,7 @@ public final class Simulator {
      * do not depend on other kinds. The first occurrence may precede the start of the nodes.
      */
     private void plan(Fault fault, SeededRandom own, int occurrences) {
-        boolean first = fault == Fault.DEATH_IN_BIRTH || fault == Fault.DOWNGRADE;
+        boolean first = fault == Fault.DEATH_IN_BIRTH || fault == Fault.OLD_RELEASE;
         boolean atOnce = occurrences == 0 && (first || own.withProbability(0.1));
         events.after(atOnce ? 0 : own.exponential(plan.faultEvery()), () -> {
             if (faulty) {
@@ -529,8 +523,8 @@ public final class Simulator {
         FaultInstance instance = new FaultInstance(this, fault, by);
         activeFaults.add(instance);
         int timeouts = switch (fault) {
-            // Clients need time to request features that the old release lacks.
-            case DOWNGRADE -> 30;
+            // Clients need time to store data with the old release.
+            case OLD_RELEASE -> 30;
             // The second crash follows an isolation, a restart and an election.
             case DEATH_IN_TRANSFER -> 15;
             default -> 3;

@@ -33,6 +33,9 @@ final class WatchedStore implements StateMachine {
     private final Invariants.Watched watched;
     private final CoordinationWorkload coordination;
 
+    /** Whether the node runs the current release. */
+    private final boolean migrates;
+
     /** Whether the store was loaded from a snapshot and has not applied an entry since. */
     private boolean fresh;
 
@@ -43,15 +46,20 @@ final class WatchedStore implements StateMachine {
     private record Foreseen(ByteBuffer command, long timeMs) {}
 
     WatchedStore(
-            KeyValueStore store, Invariants.Watched watched, CoordinationWorkload coordination) {
-        this(store, watched, coordination, false);
+            KeyValueStore store,
+            Invariants.Watched watched,
+            CoordinationWorkload coordination,
+            boolean migrates) {
+        this(store, watched, coordination, migrates, false);
     }
 
     private WatchedStore(
             KeyValueStore store,
             Invariants.Watched watched,
             CoordinationWorkload coordination,
+            boolean migrates,
             boolean fresh) {
+        this.migrates = migrates;
         this.store = store;
         this.watched = watched;
         this.coordination = coordination;
@@ -155,7 +163,8 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        return new WatchedStore((KeyValueStore) store.read(in), watched, coordination, true);
+        return new WatchedStore(
+                (KeyValueStore) store.read(in), watched, coordination, migrates, true);
     }
 
     @Override
@@ -199,11 +208,13 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
-        return store.upkeep(
-                nowMs,
-                Math.min(maxStateBytes, 8 * coordination.historyBytes()),
-                coordination.history().level(usableLevel));
+    public boolean needsMigration() {
+        return migrates && store.needsMigration();
+    }
+
+    @Override
+    public List<Chore> upkeep(long nowMs, long maxStateBytes) {
+        return store.upkeep(nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()));
     }
 
     @Override

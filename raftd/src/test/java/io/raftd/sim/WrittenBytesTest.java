@@ -7,7 +7,6 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.StateMachine.Result;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,9 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * on timing, which decides the size of the log's batches.
  */
 class WrittenBytesTest {
-    private final Scenario cluster = new Scenario(SimPlan.calm(1, 3)
-            .withSizes(new SimPlan.Sizes(64 << 20, 256 << 10))
-            .withFaults(Set.of(Fault.DOWNGRADE)));
+    private final Scenario cluster =
+            new Scenario(SimPlan.calm(1, 3).withSizes(new SimPlan.Sizes(64 << 20, 256 << 10)));
     private final SimNode leader = cluster.leader();
 
     /** Each node needs the value once for its log, and once for its history. */

@@ -44,7 +44,7 @@ class MessageCodecTest {
                         new Message.AppendReply(A, B, 7, 12, 99, true, 0),
                         new Message.TimeoutNow(A, B, 7, HandoverCause.PRIORITY),
                         new Message.RequestVote(A, B, 7, 12, 6, true, HandoverCause.REQUESTED),
-                        new Message.AppendReply(A, B, 7, 12, 99, null, 100),
+                        new Message.AppendReply(A, B, 7, 12, 99, true, 100),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99, true),
                         new Message.LogLost(A, B, 7, 0x1122334455667788L),

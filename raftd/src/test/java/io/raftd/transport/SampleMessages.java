@@ -106,8 +106,7 @@ final class SampleMessages {
                         configurationIndex,
                         cluster == null ? null : configuration,
                         List.of(),
-                        Map.of(),
-                        1),
+                        Map.of()),
                 NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
                         0, 0, 0, 0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false, "")),

@@ -134,11 +134,27 @@ final class TestNode implements AutoCloseable {
             long electionTimeoutMs,
             @Nullable NodeTls tls,
             PeerCapabilities own) {
+        this(self, cluster, port, electionTimeoutMs, tls, own, "test");
+    }
+
+    /** Creates a node that announces another release. */
+    TestNode(ReplicaId self, UUID cluster, String version) {
+        this(self, cluster, 0, 60_000, null, CAPABILITIES, version);
+    }
+
+    private TestNode(
+            ReplicaId self,
+            @Nullable UUID cluster,
+            int port,
+            long electionTimeoutMs,
+            @Nullable NodeTls tls,
+            PeerCapabilities own,
+            String version) {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
         HandshakeInfo local = new HandshakeInfo(
-                this::status, "test", 1 << 20, own, tls, () -> 0, PROCESSES.incrementAndGet());
+                this::status, version, 1 << 20, own, tls, () -> 0, PROCESSES.incrementAndGet());
         SocketDialer dialer =
                 new SocketDialer(sockets, host -> names.resolve(host), tls, faults, failures::add);
         links = onLoop(() -> new PeerLinks(dialer, local, electionTimeoutMs, events()));

@@ -36,8 +36,7 @@ public final class ClientMeter {
          * leader or a timeout, are not counted.
          */
         public void count(ResponseOrBuilder answer) {
-            ErrorCode code = ErrorCode.of(
-                    answer.getPreciseCode() == 0 ? answer.getCode() : answer.getPreciseCode());
+            ErrorCode code = ErrorCode.of(answer.getCode());
             switch (code == null ? ErrorCode.FAILED : code) {
                 case OK, NOT_FOUND, COMPARE_FAILED -> served++;
                 case BUSY, DENIED, TOO_LARGE, INVALID, STATE_FULL, NO_SPACE -> refused++;

@@ -17,12 +17,10 @@ import org.jspecify.annotations.Nullable;
  * All replicas agree on the {@link #oldest} revision of the history, because the outcome of a
  * command can depend on it.
  *
- * <p>A history works in one of two ways. At first it has a {@link Ledger}, a replicated list of the
- * sizes of its revisions. Each replica then drops the oldest revisions when their total size
- * exceeds a limit, and snapshots contain the changes. The first <i>trim</i>, a command with which
- * the leader sets the oldest revision, discards the ledger for good. From then on, only commands
- * move the oldest revision, and snapshots leave the changes in each node's own files. A client's
- * command to drop old changes is called a <i>compaction</i>.
+ * <p>Only commands move the oldest revision: a <i>trim</i> by the leader, or a <i>compaction</i> by
+ * a client. Snapshots leave the changes in each node's own files. Before its first trim, which a
+ * leader makes before any client's write, a history has a {@link Ledger}. Only the logs and
+ * snapshots of older releases have changes from that time.
  *
  * <p>The changes that this node can read ({@link #oldestReadable}) may begin before or after the
  * agreed oldest revision. They may begin before it, because the node always keeps the newest
@@ -33,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * changes that are written and dropped together. A <i>tombstone</i> remembers a deleted key, and
  * the position of the change that deleted it. A <i>view</i> is a reader of the store at one fixed
  * revision. The <i>spare heap</i> is the part of the store's memory that its current data leaves
- * unused. The <i>feature level</i> is the version of the data formats and commands that all members
- * have agreed to use.
+ * unused.
  *
  * <p>The fields that hold revisions obey these rules:
  *
@@ -79,9 +76,8 @@ public final class History {
     private boolean mayBorrow;
 
     /**
-     * The lowest position from which a new change may borrow. (A change <i>borrows</i> if it leaves
-     * out its old value, and refers to the key's previous change for it.) {@link #clear} raises
-     * this position to the end of the history, so that no new change depends on a cleared one.
+     * The lowest position from which a new change may borrow. {@link #clear} raises this position
+     * to the end of the history, so that no new change depends on a cleared one.
      */
     private long borrowsFrom;
 
@@ -198,6 +194,11 @@ public final class History {
      */
     public void allow(int featureLevel) {
         mayBorrow = featureLevel >= BORROWING_LEVEL;
+    }
+
+    /** Returns whether the cluster has reached {@link #BORROWING_LEVEL}. */
+    public boolean mayBorrow() {
+        return mayBorrow;
     }
 
     /**

@@ -4,7 +4,6 @@ import io.raftd.names.AutopilotAction;
 import io.raftd.node.port.BootstrapMessage.Application;
 import io.raftd.node.port.BootstrapMessage.Condition;
 import io.raftd.node.port.BootstrapMessage.Referral;
-import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipOutcome;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
@@ -273,13 +272,6 @@ public final class Autopilot {
                 connected,
                 transport.isClaimed());
         List<Task> next = new ArrayList<>();
-        if (raft.configuration().featureLevel() < Configuration.AUTOPILOT_LEVEL
-                && leadership.usableLevel() >= Configuration.AUTOPILOT_LEVEL) {
-            next.add(Task.of(self, AutopilotAction.RAISE_LEVEL)
-                    .acting(
-                            "it needs level " + Configuration.AUTOPILOT_LEVEL,
-                            new MembershipChange.RaiseLevel(Configuration.AUTOPILOT_LEVEL)));
-        }
         applicants.all().stream()
                 .filter(applicant -> !mayRebuild.contains(applicant.node().replica()))
                 .flatMap(applicant -> Stream.ofNullable(rules.next(applicant)))

@@ -33,14 +33,6 @@ public interface Leadership {
     Capacity capacity();
 
     /**
-     * Returns the highest feature level that the autopilot may use. A feature level is a version of
-     * the data formats and commands that all members must understand. The result is the cluster's
-     * current level, or a higher one if the leader may raise the level that far without an
-     * operator.
-     */
-    int usableLevel();
-
-    /**
      * Runs the safety checks for a change without making it. Returns null if the change is allowed.
      */
     @Nullable

@@ -105,7 +105,6 @@ record Rules(
             return task.blocked(tooSmall);
         }
         Task obstacle = first(
-                lowLevel(task),
                 secondCluster(task, applicant),
                 isNew ? rival(task, applicant) : notAlone(task, applicant, "its old disk"),
                 unreached(task, applicant),
@@ -170,7 +169,6 @@ record Rules(
         Task task = Task.of(applicant.node(), AutopilotAction.REBUILD);
         return Objects.requireNonNullElse(
                 first(
-                        lowLevel(task),
                         rival(task, applicant),
                         unreached(task, applicant),
                         backOff(task, applicant.id())),
@@ -203,13 +201,6 @@ record Rules(
     private @Nullable Task claim(Task task) {
         return claimed
                 ? task.blocked("another cluster counts " + leader.node() + " as its member")
-                : null;
-    }
-
-    private @Nullable Task lowLevel(Task task) {
-        return configuration.featureLevel() < Configuration.AUTOPILOT_LEVEL
-                ? task.blocked("that needs feature level " + Configuration.AUTOPILOT_LEVEL
-                        + ", and the cluster has " + configuration.featureLevel())
                 : null;
     }
 

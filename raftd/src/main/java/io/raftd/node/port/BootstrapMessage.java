@@ -55,7 +55,7 @@ public sealed interface BootstrapMessage {
     record Admitted(ReplicaId from, String address, UUID cluster, ReplicaId admitted)
             implements BootstrapMessage {}
 
-    /** Only nodes from {@link Configuration#AUTOPILOT_LEVEL} on understand these messages. */
+    /** A message between the autopilots of two nodes. */
     sealed interface OfAutopilot extends BootstrapMessage {}
 
     /** What the sender of an {@link Application} has. */

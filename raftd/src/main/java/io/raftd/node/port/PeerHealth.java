@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
  * @param connections see {@link Transport#connections}
  */
 public record PeerHealth(boolean diskStalled, Set<UUID> unreached, List<Member> connections) {
-    /** The feature level from which a node sends and understands this. */
-    public static final int LEVEL = 4;
-
     public static final PeerHealth SOUND = new PeerHealth(false, Set.of(), List.of());
 
     public static PeerHealth of(

@@ -109,14 +109,21 @@ public interface StateMachine {
     }
 
     /**
+     * Returns whether the state is still in a form that only replays need. It then takes no
+     * client's command, until the feature level has risen and {@link #upkeep} has converted it.
+     */
+    default boolean needsMigration() {
+        return false;
+    }
+
+    /**
      * Returns the maintenance commands that the leader should propose now, such as one that trims
      * the history. The leader calls this often, once it has applied an entry of its own term.
      *
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member
-     * @param usableLevel the highest feature level that the command may need
      */
-    default List<Chore> upkeep(long nowMs, long maxStateBytes, int usableLevel) {
+    default List<Chore> upkeep(long nowMs, long maxStateBytes) {
         return List.of();
     }
 

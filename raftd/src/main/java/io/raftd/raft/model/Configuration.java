@@ -26,8 +26,14 @@ public record Configuration(
         List<ReplicaId> removed,
         @Nullable ReadLease lease,
         int featureLevel) {
-    /** The feature level at which every cluster starts. The oldest nodes support no other. */
+    /** The feature level of the oldest stored data. */
     public static final int FIRST_LEVEL = 1;
+
+    /**
+     * The lowest feature level at which a leader takes writes. It first migrates a cluster that is
+     * below it. The previous release supports this level too, so that costs no way back.
+     */
+    public static final int BASE_LEVEL = 5;
 
     /** The highest feature level that this version of raftd supports. */
     public static final int NEWEST_LEVEL = 5;

@@ -2,7 +2,7 @@ package io.raftd.raft.model;
 
 /** Why a leader transfers leadership. It never affects a vote. */
 public enum HandoverCause {
-    /** The leader is stopping or unfit to lead, or an older version did not say why. */
+    /** The leader is stopping or unfit to lead. */
     OTHER,
     /** An operator named the successor. */
     REQUESTED,

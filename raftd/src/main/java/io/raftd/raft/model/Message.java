@@ -174,8 +174,7 @@ public sealed interface Message {
      *
      * @param match the index up to which the sender's log is durable and matches the leader's
      * @param round the highest round that the sender has received
-     * @param full whether the sender's disk is full. Null if the sender runs an older raftd
-     *     version.
+     * @param full whether the sender's disk is full
      * @param priority the sender's leader priority
      */
     record AppendReply(
@@ -184,10 +183,10 @@ public sealed interface Message {
             long term,
             long match,
             long round,
-            @Nullable Boolean full,
+            boolean full,
             int priority)
             implements Message {
-        /** The priority of a replica that has none configured, or that runs an older version. */
+        /** The priority of a replica that has none configured. */
         public static final int DEFAULT_PRIORITY = 50;
 
         /** Creates a reply from a replica of the default priority whose disk is not full. */

@@ -5,7 +5,6 @@ import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
-import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
@@ -344,12 +343,8 @@ public final class StatusReport {
             status.setMaxFeatureLevel(own == null ? 0 : own.featureLevel());
             return;
         }
-        FeatureLevelSupport support = FeatureLevelSupport.of(
-                c, now.membership().capabilities(), now.membership().usableLevel());
+        FeatureLevelSupport support = FeatureLevelSupport.of(c, now.membership().capabilities());
         status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(support.highest());
-        if (now.cluster() != null) {
-            status.setAutomaticFeatureLevel(ClusterIds.automaticLevel(now.cluster()));
-        }
         for (FeatureLevelSupport.Laggard by : support.heldBackBy()) {
             status.addHeldBackByBuilder().setNode(by.node()).setFeatureLevel(by.featureLevel());
         }

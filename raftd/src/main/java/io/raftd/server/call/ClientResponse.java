@@ -36,9 +36,6 @@ import java.util.List;
  * @param encoded more fields of the header, which are encoded already
  */
 public record ClientResponse(Response.Builder header, ByteString encoded, byte[] body) {
-    /** The highest error code that clients of feature level 1 understand. */
-    private static final ErrorCode KNOWN_TO_ALL = ErrorCode.REMOVED;
-
     private static final int DEFAULT_PAGE_BYTES = 256 << 10;
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
@@ -77,16 +74,8 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
         return new ClientResponse(header, Frame.EMPTY);
     }
 
-    /**
-     * Returns an error response. For a code above {@link #KNOWN_TO_ALL}, the response says FAILED
-     * and carries the real code in a separate field. Older clients ignore that field.
-     */
     public static ClientResponse failed(ErrorCode code, Advice why) {
-        Response.Builder header = WireAdvice.response(why);
-        return of(
-                code.compareTo(KNOWN_TO_ALL) <= 0
-                        ? header.setCode(code.number())
-                        : header.setCode(ErrorCode.FAILED.number()).setPreciseCode(code.number()));
+        return of(WireAdvice.response(why).setCode(code.number()));
     }
 
     /** Returns an error response without steps. */

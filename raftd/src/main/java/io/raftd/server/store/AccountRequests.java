@@ -92,7 +92,7 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
                 && accounts.revision() == 0;
     }
 
-    /** Answers without a write, which would raise the feature level for nothing. */
+    /** Answers without a write, because there is nothing to change. */
     private void confirmDisabled(Arrival arrival) {
         calls.read(arrival, StoreReader.QUERY, false, found -> {
             StoreReader now = (StoreReader) found;

@@ -100,28 +100,16 @@ public record MvccRequests(
                 : Stream.empty();
     }
 
-    /**
-     * Proposes a command with its condition. If the feature level does not allow that, this node
-     * checks the condition itself, and so misses the writes that are still pending.
-     */
+    /** Proposes a command, with its condition if that restricts anything. */
     private void propose(
             Arrival arrival,
             Request request,
             Confined write,
             long visits,
             Function<StateMachine.Result, ClientResponse> answer) {
-        if (write.prefix().length == 0 && write.user().isEmpty()
-                || write.leases().isEmpty()) {
-            calls.propose(arrival, request, write.command(), visits, answer);
-        } else if (node.get().membership().usableLevel() >= write.featureLevel()) {
-            calls.propose(arrival, request, write, visits, answer);
-        } else if (permits(
-                arrival,
-                write.prefix(),
-                write.user(),
-                may -> write.leases().stream().allMatch(may::mayChange))) {
-            calls.propose(arrival, request, write.command(), visits, answer);
-        }
+        boolean unrestricted = write.prefix().length == 0 && write.user().isEmpty()
+                || write.leases().isEmpty();
+        calls.propose(arrival, request, unrestricted ? write.command() : write, visits, answer);
     }
 
     /** Returns the caller's key prefix, or else the one that a forwarding node has passed on. */
@@ -175,13 +163,8 @@ public record MvccRequests(
 
     private void grant(Arrival arrival, Request request, byte[] prefix) {
         LeaseOp.Grant grant = request.getLease().getGrant();
-        boolean owned = prefix.length > 0
-                && node.get().membership().usableLevel() >= MvccCommand.OWNER_LEVEL;
         calls.propose(
-                arrival,
-                request,
-                new MvccCommand.Grant(
-                        grant.getId(), grant.getTtlMs(), owned ? prefix : new byte[0]));
+                arrival, request, new MvccCommand.Grant(grant.getId(), grant.getTtlMs(), prefix));
     }
 
     private void revoke(Arrival arrival, Request request, byte[] prefix) {
@@ -274,9 +257,10 @@ public record MvccRequests(
             arrival.answer(
                     ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));
         } else {
-            // The history starts when the cluster's feature level (the version of its log format)
-            // is raised. Proposing any MvccCommand raises the level. Expire is harmless,
-            // because it only revokes leases that are already overdue.
+            // A leader starts the history before it takes this command, whether it runs this
+            // release
+            // or 1.4.0. Expire is harmless, because it only revokes leases that are already
+            // overdue.
             calls.propose(arrival, request, new MvccCommand.Expire());
         }
     }

@@ -40,7 +40,8 @@ public final class RestoreRequests {
     public static void execute(
             StoreCalls calls, ClientRequest.Arrival arrival, Request request, byte[] body) {
         if (request.getRestore().hasCheckImport()) {
-            calls.readAtLevel(arrival, RestoreStep.IMPORT_LEVEL, RestoreRequests::checkImport);
+            calls.read(
+                    arrival, StoreReader.QUERY, false, store -> checkImport((StoreReader) store));
         } else {
             calls.propose(arrival, request, step(request.getRestore(), body));
         }

@@ -1,14 +1,11 @@
 package io.raftd.server.store;
 
-import com.google.protobuf.ByteString;
-
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.node.FeatureLevels;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
@@ -19,8 +16,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CallerName;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Session;
-import io.raftd.raft.model.Configuration;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.read.Readers;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
@@ -29,9 +24,7 @@ import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
 import io.raftd.server.events.EventJournal;
-import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
-import io.raftd.text.Step;
 
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -47,7 +40,6 @@ import java.util.function.Supplier;
 public record StoreCalls(
         Inbox inbox,
         Supplier<NodeStatus> node,
-        Supplier<FeatureLevels> levels,
         Readers readers,
         EventJournal journal,
         int maxBytes,
@@ -97,12 +89,8 @@ public record StoreCalls(
         Proposal proposal = new Proposal(
                 stamp(request, write),
                 command,
-                logged(caller, command).toByteArray(),
+                caller.getNameBytes().toByteArray(),
                 caller.getCheckedAt());
-        if (isBeyondLevel(command)) {
-            arrival.answer(needsLevel(command.featureLevel()));
-            return;
-        }
         byte[] encoded = CommandCodec.encode(proposal);
         if (write instanceof MvccCommand && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
             arrival.answer(ClientResponse.failed(
@@ -131,55 +119,6 @@ public record StoreCalls(
                         place.client(),
                         place.waitedNs(),
                         pending));
-    }
-
-    private static ClientResponse needsLevel(int level) {
-        return ClientResponse.failed(
-                ErrorCode.REFUSED,
-                Advice.of("this needs feature level " + level, Step.run("feature-level", "raise")));
-    }
-
-    /**
-     * Reads the store, unless a write of this feature level would be refused. Only the leader knows
-     * that, so another node names the leader.
-     */
-    void readAtLevel(Arrival arrival, int level, Function<StoreReader, ClientResponse> answer) {
-        read(arrival, StoreReader.QUERY, false, store -> {
-            NodeStatus now = node.get();
-            ReplicaId leader = now.leader();
-            if (now.self().equals(leader)) {
-                return level > levels.get().usable()
-                        ? needsLevel(level)
-                        : answer.apply((StoreReader) store);
-            }
-            Configuration members = now.membership().configuration();
-            return ClientResponse.refused(
-                    leader == null || members == null
-                            ? new Refusal(Refusal.Reason.NO_LEADER, "no leader")
-                            : new Refusal(
-                                    Refusal.Reason.NOT_LEADER,
-                                    leader.node() + " leads",
-                                    members.member(leader)));
-        });
-    }
-
-    /** Only an operator raises an older cluster beyond level 2, because that has no way back. */
-    private boolean isBeyondLevel(Command command) {
-        return command.featureLevel() > MvccCommand.LEVEL
-                && command.featureLevel() > levels.get().usable()
-                && node.get().self().equals(node.get().leader());
-    }
-
-    /**
-     * Returns the name for the log, if the feature level allows one. A mere address is no reason to
-     * raise the level, unless the command leaves the first level anyway.
-     */
-    private ByteString logged(CallerName caller, Command command) {
-        FeatureLevels now = levels.get();
-        boolean mayRaise = caller.getProven() || command instanceof MvccCommand;
-        return (mayRaise ? now.usable() : now.present()) >= Proposal.CALLER_LEVEL
-                ? caller.getNameBytes()
-                : ByteString.EMPTY;
     }
 
     /** Answers with a page that is begun once the store is recent enough. */

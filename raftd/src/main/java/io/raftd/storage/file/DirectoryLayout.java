@@ -36,10 +36,8 @@ public final class DirectoryLayout {
 
     public static final String BACKUP_TIME = ".backup-time";
     public static final String LOG_REWRITTEN = ".log-rewritten";
-    public static final String MEMBER_LEVELS = ".member-levels";
     public static final String MEMBER_LIMITS = ".member-limits";
     public static final String RIGHTS_REVISION = ".rights-revision";
-    public static final String STATE_LIMITED = ".state-limited";
 
     /** An empty file which says that the keys have been behind TLS. It outlasts a recovery. */
     public static final String HAD_TLS = ".had-tls";
@@ -61,10 +59,11 @@ public final class DirectoryLayout {
             BALLAST,
             BACKUP_TIME,
             LOG_REWRITTEN,
-            MEMBER_LEVELS,
             MEMBER_LIMITS,
             RIGHTS_REVISION,
-            STATE_LIMITED);
+            // Older releases have left these two, which nothing reads.
+            ".member-levels",
+            ".state-limited");
 
     /** The diagnostic messages of a detached node. */
     public static final String MESSAGES = "raftd.log";

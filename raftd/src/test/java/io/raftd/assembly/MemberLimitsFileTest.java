@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class MemberReportsFileTest {
+class MemberLimitsFileTest {
     private final CrashableFiles directory = new CrashableFiles();
 
-    private MemberReportsFile open() {
-        return new MemberReportsFile(directory, ".member-limits", Runnable::run);
+    private MemberLimitsFile open() {
+        return new MemberLimitsFile(directory, Runnable::run);
     }
 
     @Test

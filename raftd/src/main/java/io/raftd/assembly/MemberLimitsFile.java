@@ -2,6 +2,7 @@ package io.raftd.assembly;
 
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -12,18 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a number that each other member has reported across a restart, so that it is known while
- * that member is down. One such file has the state limits, and another the feature levels. Each
- * line has a disk id and the number. Only the event loop uses this class.
+ * Keeps the state limit that each other member has reported across a restart, so that it is known
+ * while that member is down. Each line has a disk id and the limit in bytes. Only the event loop
+ * uses this class.
  */
-final class MemberReportsFile {
-    private static final Logger log = LoggerFactory.getLogger(MemberReportsFile.class);
+final class MemberLimitsFile {
+    private static final Logger log = LoggerFactory.getLogger(MemberLimitsFile.class);
 
     private final HiddenFile file;
     private final Executor background;
     private final Map<UUID, Long> reports = new TreeMap<>();
 
-    MemberReportsFile(DataFiles directory, String name, Executor background) {
+    MemberLimitsFile(DataFiles directory, Executor background) {
+        String name = DirectoryLayout.MEMBER_LIMITS;
         file = new HiddenFile(directory, name);
         this.background = background;
         try {
@@ -37,7 +39,7 @@ final class MemberReportsFile {
         }
     }
 
-    /** Returns the numbers by disk id. */
+    /** Returns the limits by disk id. */
     Map<UUID, Long> reports() {
         return Map.copyOf(reports);
     }

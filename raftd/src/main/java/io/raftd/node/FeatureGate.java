@@ -1,0 +1,71 @@
+package io.raftd.node;
+
+import io.raftd.node.port.Input;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Refusal.Reason;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.text.Advice;
+import io.raftd.text.Step;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Guards the feature levels above {@link Configuration#BASE_LEVEL}. Rising to one takes away the
+ * way back to the previous release, so only an operator may do it, and only if every member has
+ * told this process that it supports the level. Until then, commands of that level are refused.
+ */
+final class FeatureGate {
+    private final Raft raft;
+    private final MemberCapabilities capabilities;
+
+    FeatureGate(Raft raft, MemberCapabilities capabilities) {
+        this.raft = raft;
+        this.capabilities = capabilities;
+    }
+
+    /** Returns why the cluster's level is too low for a command, or null if it is high enough. */
+    @Nullable
+    Refusal refusal(Input.Propose request) {
+        int level = request.featureLevel();
+        if (level <= raft.committedLevel()) {
+            return null;
+        }
+        return level <= raft.configuration().featureLevel()
+                ? new Refusal(Reason.BUSY, "feature level " + level + " is not committed yet")
+                : new Refusal(
+                        Reason.UNSAFE,
+                        "this needs feature level " + level,
+                        Step.run("feature-level", "raise"));
+    }
+
+    /** Returns why the cluster cannot rise to the level, or null if it can. */
+    @Nullable
+    Refusal heldBack(int level) {
+        for (Member m : raft.configuration().members()) {
+            if (!capabilities.supports(m.replica(), level)) {
+                return heldBack(m, level);
+            }
+        }
+        return null;
+    }
+
+    private Refusal heldBack(Member m, int level) {
+        String node = m.replica().node();
+        PeerCapabilities reported = capabilities.known().get(m.replica());
+        Advice why = reported == null
+                ? Advice.of(
+                        node + " has not reported its level since "
+                                + raft.self().node() + " started",
+                        "start " + node)
+                : Advice.of(
+                        node + " supports only " + reported.featureLevel(),
+                        "install the newer release of raftd there");
+        return new Refusal(
+                Reason.UNSAFE,
+                why.about("this needs feature level " + level + ", but " + why.problem())
+                        .then(Step.note("or remove it:").command("member", "remove", node)));
+    }
+}
