@@ -103,8 +103,16 @@ final class Bootstrap {
         }
     }
 
+    /**
+     * Returns whether a cluster may miss this node. Without the autopilot, a call holds until a
+     * restart, because the operator may stop the caller in order to recover its data.
+     */
+    private boolean isMissed(long now) {
+        return now - quietFrom < 0 || caller != null && !options.autopilot();
+    }
+
     private boolean areAllMissed(long now) {
-        return now - quietFrom < 0 && heard.values().stream().allMatch(Greeting::missed);
+        return isMissed(now) && heard.values().stream().allMatch(Greeting::missed);
     }
 
     void receive(BootstrapMessage m) {
@@ -177,8 +185,7 @@ final class Bootstrap {
             greetAt = now + GREETING_INTERVAL;
             // A node that knows of a cluster withdraws its part in forming another.
             List<ReplicaId> ready = sawExistingCluster ? List.of(self) : replicas();
-            sendToOthers(
-                    new Greeting(self, options.address(), null, list, ready, now - quietFrom < 0));
+            sendToOthers(new Greeting(self, options.address(), null, list, ready, isMissed(now)));
         }
         return !areAllMissed(now) && mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
     }
@@ -258,8 +265,9 @@ final class Bootstrap {
                 && areAllMissed(greetAt)) {
             return Advice.of(
                     "the cluster at " + caller + " misses a member at each address in --bootstrap",
-                    "restart these nodes with --join " + caller + ", or remove those members there",
-                    "if you no longer need that cluster, stop its nodes");
+                    "restart these nodes with --join " + caller,
+                    "for a new cluster, remove those members there or stop that cluster, and"
+                            + " restart these nodes");
         }
         List<String> silent = list.isEmpty() ? transport.silentSeeds() : List.of();
         return silent.isEmpty()

@@ -63,7 +63,7 @@ class NodeStartTest {
                     PeerCapabilities.THIS_RELEASE,
                     List.of())));
         }
-        node.turn(13 * SECOND, 0);
+        node.turn((called ? 100 : 13) * SECOND, 0);
         ports.runJobs();
         assertThat(ports.storageCalls.stream().anyMatch(call -> call.startsWith("form")))
                 .isEqualTo(!called);
