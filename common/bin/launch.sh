@@ -148,8 +148,18 @@ default_heap=1
 # refuses to start with two collectors or two kinds of archive, and -Xmx would override
 # -XX:MaxRAMPercentage.
 use_archive=1 heap_size='' sizing_flags=''
-operator_names=' '
+operator_names=' ' given=''
 for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $operator_flags ${_JAVA_OPTIONS-}; do
+    case $flag in
+    @* | -XX:VMOptionsFile=*)
+        # The flags in a file count too. If it cannot be read, the JVM reports that.
+        file=${flag#-XX:VMOptionsFile=}
+        flag=$([ -f "${file#@}" ] && { sed 's/#.*//' <"${file#@}" | tr -d "\r\"'"; } 2>/dev/null) || :
+        ;;
+    esac
+    given="$given $flag"
+done
+for flag in $given; do
     case $flag in
     -XX:+Use*GC) collector='' generations='' ;;
     -Xmx* | -XX:MaxHeapSize=*) default_heap='' heap_size=${flag#*[x=]} heap_size=${heap_size#*=} ;;
@@ -161,27 +171,29 @@ for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $operator_flags ${_JAVA_O
     operator_names="$operator_names$name "
 done
 
-# Sets $memory to the MiB that this process may use, and $limited if a container or a systemd unit
-# allows less than the machine has. The limit of any enclosing cgroup counts, in version 1 or 2.
+# Sets $memory to the MiB of the machine, and $limit to the least that any enclosing cgroup allows,
+# if that is less. Sets $owned if the process's own cgroup or its container has such a limit. The
+# JVM cannot be asked: it overlooks memory.high, and Java 17 the limit of a parent too.
 find_memory() {
-    memory=2048 limited=
+    memory=2048 limit='' owned=''
     [ -r /proc/meminfo ] && [ -r /proc/self/cgroup ] || return 0
     read -r _ memory _ </proc/meminfo
     memory=$((memory >> 10))
-    while IFS=: read -r _ controllers group; do
-        case $controllers in
-        '') mount=/sys/fs/cgroup limits='memory.max memory.high' ;;
-        memory) mount=/sys/fs/cgroup/memory limits=memory.limit_in_bytes ;;
+    while IFS=: read -r _ controllers own; do
+        case ,$controllers, in
+        ,,) mount=/sys/fs/cgroup limits='memory.max memory.high' ;;
+        *,memory,*) mount=/sys/fs/cgroup/memory limits=memory.limit_in_bytes ;;
         *) continue ;;
         esac
-        group=${group%/}/
+        group=${own%/}/
         while [ -n "$group" ]; do
             group=${group%/*}
             for file in $limits; do
                 bytes=max
                 [ ! -r "$mount$group/$file" ] || read -r bytes <"$mount$group/$file"
                 if [ "$bytes" != max ] && [ $((bytes >> 20)) -lt "$memory" ]; then
-                    memory=$((bytes >> 20)) limited=1
+                    [ $((bytes >> 20)) -ge "${limit:-$memory}" ] || limit=$((bytes >> 20))
+                    case $group in '' | "$own") owned=1 ;; esac
                 fi
             done
         done
@@ -205,19 +217,24 @@ ask_for_heap_size() {
 # Sets $heap to the flags for the size of raftd's heap, which limits the size of the state. A node
 # takes a quarter of a machine, or most of a container: 96 MiB of that are the JVM's own, and a
 # quarter of the rest is for network buffers. RAFTD_SHARED_BY nodes divide the memory among them.
+# Other programs share the limit of a parent cgroup, so that limit can only lower the heap.
 heap=-Xmx512m
 size_heap() {
     find_memory
-    heap=${limited:+-Draftd.memoryLimitMiB=$memory}
+    heap=${limit:+-Draftd.memoryLimitMiB=$limit}
     if [ -z "$default_heap" ]; then
         [ -n "$heap_size" ] || ask_for_heap_size
         return 0
     fi
-    case ${RAFTD_SHARED_BY-} in '' | 0* | *[!0-9]*) ;; *) memory=$((memory / RAFTD_SHARED_BY)) ;; esac
-    mib=$((memory / 4)) least=512
-    [ -z "$limited" ] || mib=$(((memory - 96) * 3 / 4)) least=64
+    case ${RAFTD_SHARED_BY-} in '' | 0* | *[!0-9]*) sharers=1 ;; *) sharers=$RAFTD_SHARED_BY ;; esac
+    mib=$((memory / sharers / 4))
+    mib=$((mib < 512 ? 512 : mib))
+    if [ -n "$limit" ]; then
+        fitting=$(((limit / sharers - 96) * 3 / 4))
+        if [ -n "$owned" ] || [ "$fitting" -lt "$mib" ]; then mib=$fitting; fi
+    fi
     # From 32 GiB on, every reference would take twice the room.
-    mib=$((mib < least ? least : mib > 31744 ? 31744 : mib))
+    mib=$((mib < 64 ? 64 : mib > 31744 ? 31744 : mib))
     heap_size=${mib}m
     heap="$heap -Xmx$heap_size"
 }
@@ -337,10 +354,10 @@ trim_native_heap() {
 
 # Sets $flags to the arguments, except flags that the operator has also set. Ours would otherwise
 # override those in JAVA_TOOL_OPTIONS, because the last setting wins. A Java newer than 25 may have
-# dropped some flags, so it is told to ignore unknown ones.
+# dropped some flags, so it is told to ignore unknown ones, unless that could hide an operator's typo.
 choose_flags() {
     flags=
-    [ "$major" -le 25 ] || flags=-XX:+IgnoreUnrecognizedVMOptions
+    [ "$major" -le 25 ] || [ -n "$given" ] || flags=-XX:+IgnoreUnrecognizedVMOptions
     for flag; do
         name_of "$flag"
         case $name$operator_names in

@@ -184,6 +184,26 @@ class JavaFlagsIT {
                 .isEqualTo(initial);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"@", "-XX:VMOptionsFile="})
+    void flagsInAFileCount(String prefix) throws Exception {
+        checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
+        Path file = Files.writeString(
+                machine.resolve("jvm.options"), "\"-Xmx300m\"\r\n-XX:+UseZGC\r\n# -Xmx4g\r\n");
+        checkout.having("sed", "tr").with("RAFTD_JAVA_OPTS", prefix + file);
+        assertThat(flags(DAEMON))
+                .contains("-Xms300m", prefix + file)
+                .doesNotContain("-Xmx512m", "-XX:+UseSerialGC");
+    }
+
+    @Test
+    void newerJavaStillRefusesAnOperatorsTypo() throws Exception {
+        checkout.java("jvm/a", "26", STRICT.formatted("product"));
+        assertThat(flags(DAEMON)).contains("-XX:+IgnoreUnrecognizedVMOptions");
+        checkout.with("RAFTD_JAVA_OPTS", "-XX:MaxRamPercentage=75");
+        assertThat(flags(DAEMON)).doesNotContain("-XX:+IgnoreUnrecognizedVMOptions");
+    }
+
     /** The JVM reads _JAVA_OPTIONS after its command line. */
     @Test
     void initialHeapFitsTheLimitThatTheJvmWillUse() throws Exception {
@@ -290,6 +310,10 @@ class JavaFlagsIT {
         "24576, 0::/, memory.max, 256, 1, 120m",
         "24576, 0::/a/b, a/memory.high, 4096, 1, 3000m",
         "24576, 0::/a/b, a/memory.max, 4096, 1, 3000m",
+        "24576, 0::/a/b, a/memory.max, 22528, 1, 6144m",
+        "24576, 0::/a/b, a/b/memory.max, 22528, 1, 16824m",
+        "24576, 0::/a/b, memory.max, 22528, 1, 16824m",
+        "24576, '4:cpu,memory:/a', memory/a/memory.limit_in_bytes, 1024, 1, 696m",
         "24576, 0::/a/b, other/memory.max, 4096, 1, 6144m",
         "24576, 4:memory:/docker/1, memory/memory.limit_in_bytes, 1024, 1, 696m",
         "24576, 4:memory:/, memory/memory.limit_in_bytes, 8796093022207, 1, 6144m"
