@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Login;
@@ -118,8 +119,9 @@ final class AccountCopy {
     private void deleteTemporaryUser(ClusterClient admin) {
         boolean interrupted = Thread.interrupted();
         if (!send(admin, change(Action.DELETE_USER).setUser(TEMPORARY_USER)).ok()) {
-            globals.warn("A temporary user may remain; delete it with: raftctl user delete "
-                    + TEMPORARY_USER);
+            globals.warn("A temporary user may remain; delete it with: "
+                    + SuggestedCommands.of(globals)
+                            .address(Step.run("user", "delete", TEMPORARY_USER)));
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

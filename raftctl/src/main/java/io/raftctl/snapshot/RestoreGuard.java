@@ -9,6 +9,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,24 +32,24 @@ record RestoreGuard(String file, Contents backup, boolean force) {
             return;
         }
         List<String> reasons = new ArrayList<>();
-        List<String> next = new ArrayList<>();
+        List<Step> next = new ArrayList<>();
         UUID cluster = Objects.requireNonNull(client.cluster());
         UUID origin = UUID.fromString(backup.clusterId());
         if (lost > 0 && !origin.equals(cluster) && !isParent(origin, client)) {
             reasons.add(
                     file + " is from another cluster, " + shortId(origin) + ", and would replace "
                             + Phrases.count(lost, "key") + " of cluster " + shortId(cluster));
-            next.add("check that this is the cluster and the backup that you mean");
+            next.add(Step.note("check that this is the cluster and the backup that you mean"));
         }
         if (accounts.unprotected()) {
             reasons.add("the keys of " + file + " need a login, but would be open in this cluster");
-            next.add("turn authentication on first: raftctl auth enable");
+            next.add(Step.of("turn authentication on first:").command("auth", "enable"));
         }
         if (!reasons.isEmpty()) {
-            next.add("to restore anyway, add --force");
+            next.add(Step.note("to restore anyway, add --force"));
             throw new Failure(ErrorCode.REFUSED, reasons.get(0))
                     .withDetails(reasons.subList(1, reasons.size()))
-                    .withNext(next.toArray(String[]::new));
+                    .withNext(next);
         }
     }
 

@@ -63,7 +63,11 @@ class GlobalsTest {
     void unknownFlagIsUsageErrorThatPointsToHelp(List<String> verb) {
         Result result = new Cli().run(words(verb, "--no-such-flag"));
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.out()).isEmpty();
+        if (verb.equals(List.of("kv", "export"))) {
+            assertThat(result.out()).as("what stops an import in a pipe").contains("exportFailed");
+        } else {
+            assertThat(result.out()).isEmpty();
+        }
         assertThat(result.err())
                 .startsWith("raftctl: ")
                 .contains("--no-such-flag", "next: raftctl " + String.join(" ", verb) + " --help");

@@ -73,7 +73,7 @@ class DoctorCommandTest {
                         + "Checks: health, addresses, leader, state, history, configuration, "
                         + "hosts, strangers, autopilot, "
                         + "replication, connections, limits, disks, archives, "
-                        + "changes, writes, "
+                        + "writes, "
                         + "clocks, journals, versions, settings, passwords, faults\n");
         assertThat(result.err()).isEmpty();
     }
@@ -126,7 +126,7 @@ class DoctorCommandTest {
                         + " wide\"}],\"checks\":[\"health\",\"addresses\",\"leader\",\"state\","
                         + "\"history\",\"configuration\",\"hosts\",\"strangers\","
                         + "\"autopilot\",\"replication\","
-                        + "\"connections\",\"limits\",\"disks\",\"archives\",\"changes\","
+                        + "\"connections\",\"limits\",\"disks\",\"archives\","
                         + "\"writes\",\"clocks\",\"journals\","
                         + "\"versions\",\"settings\",\"passwords\",\"faults\"]}");
     }

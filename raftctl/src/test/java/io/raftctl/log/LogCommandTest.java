@@ -8,6 +8,7 @@ import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.offline.SampleLog;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.Request.OpCase;
@@ -269,6 +270,10 @@ class LogCommandTest {
 
     @Test
     void verifyContinuesUntilTheNodeIsDone() {
+        cluster.on(
+                OpCase.ARCHIVE_READ,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setArchive(ArchiveListed.newBuilder().setFirstIndex(1).setLastIndex(6))));
         cluster.on(OpCase.LOG_VERIFY, (node, request, body) -> {
             long next = request.getLogVerify().getFrom() + 2;
             return Answer.of(Response.newBuilder()

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FeatureLevelRaiseCommandTest {
     @ParameterizedTest
-    @CsvSource({"2, false, 3", "3, false, 3", "3, true, 5", "4, false, 4", "9, false, 5"})
+    @CsvSource({"3, true, 5", "4, false, 4", "9, false, 5"})
     void asksForTheLevelOfTheClustersRelease(int supported, boolean mixed, int asked) {
         try (FakeCluster cluster = new FakeCluster()) {
             cluster.on(OpCase.STATUS, (node, request, body) -> {

@@ -207,6 +207,7 @@ class RequestDispatcherTest {
                 .extracting(field -> field.getName())
                 .as("the fields that are not set; uptime_ms may be 0")
                 .isSubsetOf(
+                        "parent_cluster",
                         "joint",
                         "learners",
                         "faults",

@@ -243,6 +243,6 @@ class RestoreScenarioTest {
             assertThat(step(batch(i))).isInstanceOf(Written.class);
         }
         assertThat(step(new Commit(ID))).isEqualTo(new Written(2, false, 0));
-        assertRestored(1);
+        assertRestored(2);
     }
 }

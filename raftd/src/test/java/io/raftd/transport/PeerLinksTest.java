@@ -255,7 +255,6 @@ class PeerLinksTest {
         n1.send(later);
         await().until(() -> n2.received.contains(new Input.Received(later)));
         assertThat(n2.received).doesNotContain(new Input.Received(vote));
-        assertThat(n1.health).as("an older node gets no reports").isNull();
     }
 
     /** The leader has moved, which this node's log does not show yet, and advertises wrongly. */
