@@ -29,9 +29,8 @@ class SecuredUpgradeIT {
     @RegisterExtension
     final OperatedCluster daemons = new OperatedCluster(Release.LAST.checkout());
 
-    private SecuredCluster secured;
-
     private void oldRaftctl(String line) {
+        SecuredCluster secured = new SecuredCluster(daemons, directory, "admin");
         var ended = Launchers.raftctl(
                 Release.LAST.checkout(), secured.environment(), List.of(line.split(" ", -1)));
         assertThat(ended.exit()).as("%s: %s", line, ended).isZero();
@@ -48,7 +47,7 @@ class SecuredUpgradeIT {
 
     @Test
     void noClientIsLockedOut() throws Exception {
-        secured = SecuredCluster.prepare(daemons, directory);
+        SecuredCluster secured = SecuredCluster.prepare(daemons, directory);
         daemons.bootstrap(
                 3,
                 node -> node.setExtraOptions(List.of(

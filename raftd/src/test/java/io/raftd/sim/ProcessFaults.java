@@ -214,7 +214,7 @@ final class ProcessFaults {
         if (nodes.stream().anyMatch(SimNode::hasJoined)) {
             return;
         }
-        int level = 1 + (int) fault.random().below(MixedReleases.NEW - 1);
+        int level = 1 + fault.random().below(MixedReleases.NEW - 1);
         for (SimNode node : nodes) {
             node.install(level);
             fault.undo(() -> fault.tookEffectIf(node.install(MixedReleases.NEW)));
