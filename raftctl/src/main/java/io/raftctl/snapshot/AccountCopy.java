@@ -48,6 +48,14 @@ final class AccountCopy {
                                 .noneMatch(user -> user.getName().equals(TEMPORARY_USER));
     }
 
+    /** Deletes the temporary user of a restore that was killed after it had copied the accounts. */
+    void finishEarlierCopy() {
+        if (Store.plain(client).accounts().getUsersList().stream()
+                .anyMatch(user -> user.getName().equals(TEMPORARY_USER))) {
+            deleteTemporaryUser(client);
+        }
+    }
+
     /** Copies the accounts, and returns the result of {@code restore}, which gets an admin. */
     long around(AccountList saved, ToLongFunction<ClusterClient> restore) {
         globals.fence().check(client);

@@ -3,11 +3,13 @@ package io.raftctl.snapshot;
 import io.raftctl.backup.NodeAttempts;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
+import io.raftctl.offline.BoltFile;
 import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.files.AtomicFile;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -30,11 +32,20 @@ final class BackupFile {
         file.publish();
     }
 
+    private static boolean isFromEtcd(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return BoltFile.startsLike(in.readNBytes(BoltFile.START_BYTES));
+        }
+    }
+
     private static void keepIfForeign(Globals globals, Path target, String cluster)
             throws IOException {
         String label = "unread";
         String kind = "unreadable file";
-        if (Files.isReadable(target)) {
+        if (Files.isReadable(target) && isFromEtcd(target)) {
+            label = "etcd";
+            kind = "backup of etcd";
+        } else if (Files.isReadable(target)) {
             SnapshotFile.Header old = SnapshotFile.header(target);
             if (old == null || old.clusterId().equals(cluster)) {
                 return;

@@ -1,7 +1,9 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.output.Json;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 
 import java.util.function.Consumer;
@@ -19,6 +21,17 @@ record LeftOut(String node, long index, long entries) {
             globals.warn("Left out: " + Phrases.count(entries, "later entry", "later entries")
                     + " that " + node + " does not know to be committed (index " + (index + 1)
                     + (entries > 1 ? " to " + (index + entries) : "") + ")");
+        }
+    }
+
+    /** Fails if there are any. Without a leader, nobody knows whether they were acknowledged. */
+    void checkNone() {
+        if (entries > 0) {
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the backup is saved, but may lack acknowledged writes")
+                    .withNext("keep it; if the node with the newest log still has its files, stop"
+                            + " it and save again with --data-dir DIR");
         }
     }
 

@@ -144,12 +144,15 @@ final class OnlineRestore {
     private long restore(ClusterClient client, RestoreDocument plan, boolean watched) {
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
-            return plan.accounts().copied()
-                    ? new AccountCopy(globals, client)
-                            .around(
-                                    plan.source().accounts(),
-                                    admin -> restoreKeys(admin, plan, watched))
-                    : restoreKeys(client, plan, watched);
+            AccountCopy accounts = new AccountCopy(globals, client);
+            if (plan.accounts().copied()) {
+                return accounts.around(
+                        plan.source().accounts(), admin -> restoreKeys(admin, plan, watched));
+            }
+            if (plan.source().contents().authentication()) {
+                accounts.finishEarlierCopy();
+            }
+            return restoreKeys(client, plan, watched);
         }
     }
 

@@ -77,7 +77,9 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                         + " far back the nodes reach.",
                 "Exit code 6: the replay lacks memory, or a clock was changed and the time has"
                         + " several places in the log.",
-                "Exit code 7: that moment is out of reach.");
+                "Exit code 7: that moment is out of reach.",
+                "Exit code 11: the file is saved, but a step has failed. With --stale, that can"
+                        + " be the replay of the writes that the node has not applied.");
         syntax.optionalParameter("FILE")
                 .about("file to write, DIR/ for a directory, or - for stdout")
                 .takes(Path.class, this::parseDestination, value -> destination = value);
@@ -223,6 +225,9 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 globals()
                         .output()
                         .print("Saved " + file + ": " + document.summary(), leftOut.json(document));
+            }
+            if (view.leaderNode() == null) {
+                leftOut.checkNone();
             }
             return 0;
         }

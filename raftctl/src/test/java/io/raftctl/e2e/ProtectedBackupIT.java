@@ -103,6 +103,12 @@ class ProtectedBackupIT {
         assertThat(attempt("kv get pay/key").err()).contains("login");
         assertThat(run("kv get pay/key --user app:pw").out()).isEqualTo("secret\n");
         assertThat(run("user list" + ROOT).out()).isEqualTo(users);
+
+        // This is what it leaves if it is killed later, while it sends the keys.
+        run("user add raftctl-restore:lost" + ROOT);
+        run("user grant-role raftctl-restore root" + ROOT);
+        run(whole + " --force" + ROOT);
+        assertThat(run("user list" + ROOT).out()).isEqualTo(users);
     }
 
     @Test

@@ -179,4 +179,20 @@ class SickNodeBackupTest {
         assertThat(json.out()).contains("\"leftOutEntries\":3");
         assertThat(json.err()).isEmpty();
     }
+
+    @Test
+    void aBackupThatMayLackAcknowledgedWritesIsAPartialResult() {
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            Status.Builder status =
+                    node.status().clearLeader().setRole("follower").clearPeers();
+            return Answer.of(Response.newBuilder().setStatus(status.setLastIndex(123)));
+        });
+        cluster.on(OpCase.ARCHIVE_READ, (node, request, body) -> {
+            return Answer.of(Response.newBuilder().setCode(ErrorCode.CORRUPT.number()));
+        });
+        Result result = save("~ --stale");
+        assertThat(result.exit()).as(result.err()).isEqualTo(11);
+        assertThat(result.out()).startsWith("Saved ");
+        assertThat(result.err()).contains("Left out: 3 later", "may lack acknowledged writes");
+    }
 }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -111,6 +112,15 @@ class SnapshotSaveCommandTest {
         for (String verb : List.of("verify", "inspect")) {
             assertThat(cli().run("snapshot", verb, dir.toString()).exit()).isZero();
         }
+    }
+
+    @Test
+    void overwriteKeepsTheBackupOfEtcd() throws IOException {
+        byte[] etcd = HexFormat.of().parseHex("00".repeat(16) + "edda0ced02000000");
+        Files.write(file(), etcd);
+        assertThat(save("--overwrite", "-q").err()).contains("as " + file() + ".etcd");
+        assertThat(dir.resolve("x.snap.etcd")).hasBinaryContent(etcd);
+        assertThat(file()).hasBinaryContent(SAMPLE.bytes());
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,22 @@ class RestoredClusterTest {
 
     private static void restoreInto(DataFiles files) throws IOException {
         RESTORED.write(files, state().view(), TestRecords.ids(3));
+    }
+
+    @Test
+    void removedIdsStayRemoved() {
+        Member n2 = new Member(new ReplicaId("n2", new UUID(2, 2)), "127.0.0.1:7002");
+        List<ReplicaId> removed = Stream.of("n1", "n2", "n3")
+                .map(id -> new ReplicaId(id, new UUID(1, 1)))
+                .toList();
+        Configuration old =
+                new Configuration(Configuration.of(List.of(n2)).current(), null, removed, null);
+        SnapshotPoint from = new SnapshotPoint(13, 4, 0, 0, 0, 13, old);
+        assertThat(new RestoredCluster(SELF, "127.0.0.1:7009", FRESH, CLUSTER, from)
+                        .point()
+                        .configuration()
+                        .removedIds())
+                .containsExactly("n3");
     }
 
     private static Entry next() {

@@ -24,6 +24,7 @@ import io.raftd.storage.snapshot.SnapshotDirectory;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -52,8 +53,19 @@ public record RestoredCluster(
                 from.clusterTimeMs(),
                 from.wallTimeMs(),
                 from.index(),
-                Configuration.of(List.of(new Member(self, address)))
-                        .atLevel(from.configuration().featureLevel()));
+                configuration());
+    }
+
+    /** Removed ids stay removed, because their certificates would otherwise regain their rights. */
+    private Configuration configuration() {
+        Configuration old = from.configuration();
+        Set<String> ids = old.removedIds();
+        List<ReplicaId> removed = old.removed().stream()
+                .filter(gone -> ids.contains(gone.node()) && !gone.node().equals(self.node()))
+                .toList();
+        Configuration.Group alone =
+                new Configuration.Group(List.of(new Member(self, address)), List.of());
+        return new Configuration(alone, null, removed, null, old.featureLevel());
     }
 
     /**
