@@ -143,7 +143,6 @@ class DaemonProcessIT {
         assertThat(entries(directory.resolve("n1")))
                 .containsExactly(
                         ".raftd",
-                        ".state-limited",
                         "commit",
                         "events",
                         "hardstate",

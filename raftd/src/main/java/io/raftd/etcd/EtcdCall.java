@@ -1,6 +1,5 @@
 package io.raftd.etcd;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 
 import io.raftd.capacity.clients.Pool;
@@ -15,7 +14,6 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.Txn;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
@@ -41,8 +39,6 @@ record EtcdCall(
         Consumer<RpcStatus> onError) {
     private static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
-    private static final KeySpan HEALTH =
-            KeySpan.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
     private static final Request ENABLE_HISTORY = Request.newBuilder()
             .setHistory(HistoryOp.newBuilder().setEnable(HistoryOp.Enable.getDefaultInstance()))
             .build();
@@ -106,23 +102,7 @@ record EtcdCall(
      * equivalent request. The action then reads the store itself.
      */
     void whenCurrent(Request equivalent, boolean stale, Runnable action) {
-        Runnable read = () -> barrier(equivalent, stale, action);
-
-        if (isHealthCheck(equivalent.getTxn())) {
-            read.run();
-        } else {
-            withHistory(equivalent, read);
-        }
-    }
-
-    /**
-     * Returns whether a read is that of a health check. Any other read makes the cluster enable its
-     * history, which prevents a downgrade.
-     */
-    private static boolean isHealthCheck(Txn txn) {
-        return txn.getThenCount() == 1
-                && txn.getComparesCount() == 0
-                && txn.getThen(0).getRange().getKeys().equals(HEALTH);
+        withHistory(equivalent, () -> barrier(equivalent, stale, action));
     }
 
     /** Works like {@link #ask}, but does not enable the history of changes. */
@@ -131,9 +111,9 @@ record EtcdCall(
     }
 
     /**
-     * Runs an action once this node keeps a history of changes. It enables the history by raising
-     * the cluster's feature level. Even a read needs the history, because the client may later
-     * start a watch from the revision that the read returned.
+     * Runs an action once this node keeps a history of changes, which a leader of 1.4.0 starts only
+     * when asked. Even a read needs the history, because the client may later start a watch from
+     * the revision that the read returned.
      */
     void withHistory(Runnable action) {
         inspect(ENABLE_HISTORY, (enabled, unused) -> whenCurrent(action));

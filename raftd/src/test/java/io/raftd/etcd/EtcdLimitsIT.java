@@ -6,8 +6,6 @@ import static io.raftd.fixture.EtcdTestClient.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.client.ClientOptions;
-import io.raftd.client.ClusterClient;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.DeleteRangeResponse;
@@ -25,10 +23,7 @@ import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.EtcdTestClient;
-import io.raftd.kv.command.Proposal;
 import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the parts of raftd's etcd API that the comparison with a real etcd does not cover: large
- * results, watches without events, and the cluster's feature level.
+ * results and watches without events.
  */
 class EtcdLimitsIT {
     private static final int KEYS = 12;
@@ -79,7 +74,6 @@ class EtcdLimitsIT {
         Endpoint address = new Endpoint("127.0.0.1", FreePorts.one());
         try (DaemonProcess node = start(address, true).awaitReady();
                 EtcdTestClient client = EtcdTestClient.connect(address)) {
-            probesKeepTheFeatureLevel(client, address);
             var silent = client.watch(
                     "silent/", WatchCreateRequest.newBuilder().setProgressNotify(true));
             for (int i = 0; i < KEYS; i++) {
@@ -108,23 +102,6 @@ class EtcdLimitsIT {
                         next(silent);
                     })
                     .hasMessage("etcdserver: server stopped");
-        }
-    }
-
-    private static void probesKeepTheFeatureLevel(EtcdTestClient client, Endpoint address)
-            throws Exception {
-        Request status =
-                Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
-        try (ClusterClient own = new ClusterClient(
-                new ClientOptions(List.of(address), EtcdTestClient.BOUND, EtcdTestClient.BOUND))) {
-            client.range(
-                    RangeRequest.newBuilder().setKey(copyFromUtf8("health")).build());
-            assertThat(client.status().getHeader().getRevision()).isOne();
-            assertThat(own.ask("n1", status).response().getStatus().getFeatureLevel())
-                    .isOne();
-            client.range(prefix("data").build());
-            assertThat(own.ask("n1", status).response().getStatus().getFeatureLevel())
-                    .isEqualTo(Proposal.CALLER_LEVEL);
         }
     }
 
