@@ -53,13 +53,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- The jar with the classifier "shaded" is the predecessor of raftd-client, and stays for its users. -->
-        <artifactId>maven-shade-plugin</artifactId>
-        <configuration>
-          <shadedArtifactAttached>true</shadedArtifactAttached>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 

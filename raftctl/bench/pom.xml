@@ -17,13 +17,12 @@
   <dependencies>
     <dependency>
       <groupId>io.raftd</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>raftd-client</artifactId>
       <version>${project.version}</version>
-      <classifier>shaded</classifier>
       <exclusions>
         <exclusion>
-          <groupId>com.google.protobuf</groupId>
-          <artifactId>protobuf-java</artifactId>
+          <groupId>io.raftd</groupId>
+          <artifactId>common</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

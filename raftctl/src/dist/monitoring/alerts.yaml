@@ -220,12 +220,10 @@ groups:
           summary: "{{ $labels.peer }} of {{ $labels.job }} does not keep up with the leader"
           description: "next: raftctl status -o wide"
 
-      # Nodes of 1.1.0 and earlier report neither their need nor their room.
       - alert: RaftdDiskFillsUp
         expr: |
-          raftd_disk_free_bytes < (raftd_disk_needed_bytes or raftd_log_bytes + 512 * 1024 * 1024)
-          or (predict_linear(raftd_disk_room_bytes[30m], 4 * 3600)
-            or predict_linear(raftd_disk_free_bytes[30m], 4 * 3600)) < 0
+          raftd_disk_free_bytes < raftd_disk_needed_bytes
+          or predict_linear(raftd_disk_room_bytes[30m], 4 * 3600) < 0
         for: 10m
         labels:
           severity: warning

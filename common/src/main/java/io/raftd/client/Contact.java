@@ -25,6 +25,8 @@ public record Contact(@Nullable String relay, Obstacle obstacle, boolean local) 
         DENIAL,
         ERROR,
         /** The node has answered BUSY, for example at its limit of connections. So it is up. */
-        BUSY
+        BUSY,
+        /** The node runs a release that is too old for this client. */
+        OLD_RELEASE
     }
 }

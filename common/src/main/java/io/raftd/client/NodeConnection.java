@@ -7,6 +7,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
+import io.raftd.protocol.OldestRelease;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Response;
@@ -183,8 +184,7 @@ final class NodeConnection {
                 engine.routes().loginRefused(endpoint, now);
             }
         } else if (frame.kind() == FrameKind.WELCOME && welcome == null) {
-            welcome = Welcome.parseFrom(frame.header());
-            pipeline.opened(endpoint, welcome, now);
+            open(Welcome.parseFrom(frame.header()), now);
         } else if (frame.kind() == FrameKind.WELCOME) {
             pipeline.membersChanged(endpoint, Welcome.parseFrom(frame.header()));
         } else if (frame.kind() == FrameKind.RESPONSE && welcome != null) {
@@ -197,11 +197,18 @@ final class NodeConnection {
         }
     }
 
-    /**
-     * Replaces the response's general error code with its precise code, if this client recognizes
-     * the precise code. A response carries both codes, because older clients read only the general
-     * code.
-     */
+    private void open(Welcome first, long now) {
+        Advice tooOld = OldestRelease.refusal(first.getNode(), first.getVersion());
+        if (tooOld != null) {
+            fail(ErrorCode.MISMATCH, tooOld);
+            engine.routes().peer(endpoint).tooOld = true;
+        } else {
+            welcome = first;
+            pipeline.opened(endpoint, first, now);
+        }
+    }
+
+    /** A node of 1.4.0 sends some errors as FAILED, and their precise code in another field. */
     private static Response withPreciseCode(Response response) {
         int code = response.getPreciseCode();
         return code == 0 || ErrorCode.of(code) == null

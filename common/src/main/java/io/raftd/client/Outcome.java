@@ -8,7 +8,6 @@ import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.text.Advice;
-import io.raftd.text.WireText;
 
 import java.util.List;
 
@@ -28,15 +27,6 @@ public record Outcome(
         ByteString body,
         List<EndpointCause> causes,
         Advice advice) {
-    /** Creates an outcome whose advice is read from the text of the message. */
-    public Outcome(
-            ErrorCode code,
-            String message,
-            Response response,
-            ByteString body,
-            List<EndpointCause> causes) {
-        this(code, message, response, body, causes, WireText.advice(message));
-    }
 
     /** Returns whether the request succeeded. */
     public boolean ok() {

@@ -10,7 +10,6 @@ import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -458,7 +457,7 @@ final class RetryingRequest implements RequestDriver {
                 ids.add(peer.node);
             }
         }
-        String problem = "no node " + WireText.quoted(name);
+        String problem = "no node '" + name + "'";
         return ids.isEmpty()
                 ? Advice.of(problem)
                 : Advice.of(

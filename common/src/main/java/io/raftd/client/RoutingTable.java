@@ -102,6 +102,9 @@ final class RoutingTable {
         /** Whether the latest failure was a timeout. */
         boolean silent;
 
+        /** Whether the latest failure was this client's refusal of the node's release. */
+        boolean tooOld;
+
         LinkState state = LinkState.CLOSED;
         /** The time of the last state change. */
         long since;
@@ -170,6 +173,7 @@ final class RoutingTable {
                 case OK -> Obstacle.NONE;
                 case DENIED -> Obstacle.DENIAL;
                 case BUSY -> Obstacle.BUSY;
+                case MISMATCH -> tooOld ? Obstacle.OLD_RELEASE : Obstacle.ERROR;
                 default ->
                     result == ErrorCode.UNREACHABLE
                                     && (silent
@@ -485,6 +489,7 @@ final class RoutingTable {
         setState(peer, LinkState.CLOSED, now);
         peer.failure = code;
         peer.silent = false;
+        peer.tooOld = false;
         peer.cause = cause;
         peer.redialAt = now + backoff(peer.failures++);
         if (leader == peer) {

@@ -4,9 +4,4 @@ package io.raftd.client;
  * One node's reply to a request that was sent to all nodes, with the times of that node's round
  * trip. The times are {@link System#nanoTime} values, and have a meaning only if the node answered.
  */
-public record TimedReply(NodeReply reply, long sentAt, long answeredAt, Contact contact) {
-    /** Creates a reply without details of the contact. */
-    public TimedReply(NodeReply reply, long sentAt, long answeredAt) {
-        this(reply, sentAt, answeredAt, reply.outcome().ok() ? Contact.DIRECT : Contact.FAILED);
-    }
-}
+public record TimedReply(NodeReply reply, long sentAt, long answeredAt, Contact contact) {}

@@ -9,15 +9,13 @@ import io.raftd.text.Advice;
 import io.raftd.text.LinkFailure;
 import io.raftd.text.LinkProblem;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Converts {@link Advice} to the wire and back. A node sends each message twice: as one line of
- * text, which is all that clients up to 1.3.0 read, and as an {@link AdviceInfo}. A reader uses the
- * latter. Only if an older node has left that out does {@link WireText} take the line apart.
+ * text, and as an {@link AdviceInfo}. A message without steps may come as the line alone.
  */
 public final class WireAdvice {
     private WireAdvice() {}
@@ -38,7 +36,7 @@ public final class WireAdvice {
     /** Returns the advice of a message that has {@code fields} if {@code present}, and a line. */
     public static Advice decode(boolean present, AdviceInfo fields, String line) {
         if (!present) {
-            return WireText.advice(line);
+            return Advice.of(line);
         }
         List<Step> steps = new ArrayList<>();
         for (AdviceInfo.Step step : fields.getStepsList()) {
@@ -79,18 +77,14 @@ public final class WireAdvice {
     /** Returns the kind of a link's failure. One that only a later release knows is OTHER. */
     public static LinkFailure kind(Status.BrokenLink link) {
         return switch (link.getKind()) {
-            case UNSPECIFIED -> WireText.linkFailure(link.getCause());
             case REJECTED -> LinkFailure.REJECTED;
             case INJECTED -> LinkFailure.INJECTED;
-            case OTHER, UNRECOGNIZED -> LinkFailure.OTHER;
+            case OTHER, UNSPECIFIED, UNRECOGNIZED -> LinkFailure.OTHER;
         };
     }
 
     /** Returns the peers to which a node has no connection, each with the reason. */
     public static List<LinkProblem> linkProblems(Status node) {
-        if (node.getBrokenLinksCount() == 0 || node.getBrokenLinks(0).getNode().isEmpty()) {
-            return node.getProblemsList().stream().map(WireText::linkProblem).toList();
-        }
         return node.getBrokenLinksList().stream()
                 .map(link -> new LinkProblem(link.getNode(), kind(link), link.getCause()))
                 .toList();

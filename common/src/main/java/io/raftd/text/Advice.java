@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A problem and the steps that solve it. On a terminal, the steps go below the problem. In a log,
- * and for older clients, all shares one line: {@code problem; nothing changed; next: step; step}.
+ * all shares one line: {@code problem; nothing changed; next: step; step}.
  *
  * @param unchanged whether the reader is told that the request had no effect
  */

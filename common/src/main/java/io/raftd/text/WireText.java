@@ -9,12 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes apart the messages of releases up to 1.3.0, which sent them only as plain text. Their
- * clients do the same to our lines, so the forms that this class reads must not change.
- *
- * <p>No other class may take one of the project's messages apart, and this one is only for text
- * that has come without its parts: from an older node, an older journal, a recording, or a program
- * that uses one of the client's older constructors. Otherwise, pass an {@link Advice} around.
+ * Takes apart messages that were stored as plain text, in a journal or a recording. No other class
+ * may take one of the project's messages apart. Everywhere else, pass an {@link Advice} around.
  */
 public final class WireText {
     private static final String UNCHANGED = SEPARATOR + Advice.UNCHANGED;
@@ -27,11 +23,6 @@ public final class WireText {
             "(|[^;]*?: )raftctl((?: " + WORD + ")++)(?=; |, then |\\z)";
 
     private WireText() {}
-
-    /** Quotes what a user wrote for a message, so that no part of it is read as a step. */
-    public static String quoted(String text) {
-        return "'" + text.replace(SEPARATOR, ";\\x20") + "'";
-    }
 
     /** Splits a message. The result has no steps if the message gives no advice. */
     public static Advice advice(String message) {

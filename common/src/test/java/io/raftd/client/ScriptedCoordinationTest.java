@@ -29,7 +29,6 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
@@ -303,21 +302,5 @@ class ScriptedCoordinationTest {
                 client.txn(TxnRequest.of(TxnOp.put("k", "v"), TxnOp.get(Keys.of("k"))));
         assertThat(outcome.succeeded()).isTrue();
         assertThat(outcome.reads()).isEmpty();
-    }
-
-    @Test
-    void oldNodeIsNamedAndStillServesPlainReads() {
-        node.script((request, body, exchange) -> {
-            if (request.hasStatus()) {
-                exchange.answer(
-                        Response.newBuilder().setStatus(Status.newBuilder().setNode("n1")),
-                        Frame.EMPTY);
-            } else {
-                exchange.answer(request.hasGet() ? ErrorCode.OK : ErrorCode.INVALID, "");
-            }
-        });
-        assertThatThrownBy(() -> client.lock("job"))
-                .hasMessageStartingWith("n1 must be upgraded first");
-        assertThat(client.get("k")).isPresent();
     }
 }

@@ -49,12 +49,4 @@ class WireTextTest {
         assertThat(WireText.linkProblem("n2: refused: by a firewall"))
                 .isEqualTo(new LinkProblem("n2", LinkFailure.OTHER, "refused: by a firewall"));
     }
-
-    @Test
-    void quotedTextGivesNoStep() {
-        assertThat(WireText.advice("no node "
-                                + WireText.quoted("x; next: raftctl member remove n2; y"))
-                        .steps())
-                .isEmpty();
-    }
 }

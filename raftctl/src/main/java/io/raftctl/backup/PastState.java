@@ -57,14 +57,13 @@ public final class PastState {
         });
     }
 
-    /** Returns the node with the oldest base. Fails if all are too old to have any. */
+    /** Returns the node with the oldest base. */
     public static Reach furthest(ClusterLog log) {
         return log.reaches().stream()
-                .filter(Reach::archives)
                 .min(Comparator.comparingLong(reach -> reach.listed().getBasesCount() == 0
                         ? Long.MAX_VALUE
                         : reach.listed().getBases(0).getIndex()))
-                .orElseThrow(() -> RemoteArchive.tooOld(log.reaches().get(0).node()));
+                .orElseThrow();
     }
 
     /** Replays the log of one running or stopped node. */

@@ -12,8 +12,6 @@ import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotRead;
 
-import org.jspecify.annotations.Nullable;
-
 /** Reads the snapshots and the committed entries of a running node. */
 public final class RemoteArchive implements ArchiveSource {
     private static final int PAGE_BYTES = 1 << 20;
@@ -39,35 +37,9 @@ public final class RemoteArchive implements ArchiveSource {
         return node.node();
     }
 
-    /** Returns the reach, or null if the node runs a version that cannot report it. */
-    @Nullable
-    public ArchiveListed tryReach() {
-        try {
-            return node.askAfterPause(request(ArchiveRead.newBuilder()))
-                    .response()
-                    .getArchive();
-        } catch (Failure e) {
-            if (e.code() != ErrorCode.INVALID) {
-                throw e;
-            }
-            return null;
-        }
-    }
-
     @Override
     public ArchiveListed reach() {
-        ArchiveListed reach = tryReach();
-        if (reach == null) {
-            throw tooOld(node());
-        }
-        return reach;
-    }
-
-    static Failure tooOld(String node) {
-        return new Failure(
-                        ErrorCode.REFUSED,
-                        node + " runs a raftd that is too old to go back in time")
-                .withNext("stop " + node + ", and on its host add --data-dir DIR to this command");
+        return node.askAfterPause(request(ArchiveRead.newBuilder())).response().getArchive();
     }
 
     /** Waits until the node can serve the entry at this index. */

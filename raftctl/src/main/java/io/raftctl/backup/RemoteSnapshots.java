@@ -23,7 +23,6 @@ import java.util.List;
  *
  * <p>Writing or verifying a snapshot can take a long time, and the node answers BUSY meanwhile. It
  * does so with a hung disk too, so only the bytes that it works through or sends count as progress.
- * Progress is merely assumed, for a limited time, if the node is too old to count those bytes.
  */
 public final class RemoteSnapshots {
     public static final String ANOTHER_NODE = "save from another node with --node ID";
@@ -108,18 +107,13 @@ public final class RemoteSnapshots {
     public SnapshotInfo take(long minIndex, boolean early, ProgressReporter progress) {
         Request.Builder take = Request.newBuilder()
                 .setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex).setEarly(early));
-        Duration patience = REPORT_INTERVAL;
         while (true) {
-            Outcome outcome = attempt(take, deadline.left(patience));
+            Outcome outcome = attempt(take, deadline.left(REPORT_INTERVAL));
             if (outcome.ok()) {
                 deadline.recordProgress();
                 return outcome.response().getSnapshotTaken();
             }
-            if (SnapshotWatch.show(watchWork(), progress)) {
-                patience = REPORT_INTERVAL;
-            } else {
-                // A node of 1.1.0 verifies its snapshot anew for each request, so that needs time.
-                patience = SnapshotTimeouts.NO_LIMIT;
+            if (!SnapshotWatch.show(watchWork(), progress)) {
                 progress.show(0, 1, node + " is writing a snapshot");
             }
             deadline.awaitRetry(failure(outcome));
@@ -134,11 +128,7 @@ public final class RemoteSnapshots {
     }
 
     private void recordWork(Status status) {
-        if (!status.hasSnapshotWrittenBytes()) {
-            // Up to 1.0.0, no figure tells work from a hang. Even the free space is measured only
-            // after a write to the log.
-            deadline.assumeProgress();
-        } else if (status.getSnapshotWrittenBytes() != written) {
+        if (status.getSnapshotWrittenBytes() != written) {
             written = status.getSnapshotWrittenBytes();
             deadline.recordProgress();
         }

@@ -117,15 +117,15 @@ public final class RestoreSteps {
     }
 
     /**
-     * Raises the store's revision to at least the given one. Returns false if the cluster's release
-     * or feature level is too old for that.
+     * Raises the store's revision to at least the given one. Returns false if a leader of 1.4.0
+     * refuses that, because its cluster has old data formats.
      */
     public boolean advance(long target) {
         try {
             stage(advanceStep(target), ByteString.EMPTY);
             return true;
         } catch (Failure e) {
-            if (e.code() != ErrorCode.REFUSED && e.code() != ErrorCode.INVALID) {
+            if (e.code() != ErrorCode.REFUSED) {
                 throw e;
             }
             return false;

@@ -24,16 +24,12 @@ public final class TransferDeadline {
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
-    /** For how many stall timeouts in a row progress may be merely assumed. */
-    private static final int TRUSTED_STALLS = 20;
-
     private final Globals globals;
     private final Duration stallTimeout;
     private final Duration timeout;
     private final Deadline overall;
     private final String stallOption;
     private Deadline stall;
-    private long progressNanoTime = System.nanoTime();
 
     /** Starts both timeouts now. */
     public TransferDeadline(Globals globals, Duration stallTimeout, Duration timeout) {
@@ -53,14 +49,6 @@ public final class TransferDeadline {
     /** Records progress, which restarts the stall timeout. */
     public void recordProgress() {
         stall = Deadline.after(stallTimeout);
-        progressNanoTime = System.nanoTime();
-    }
-
-    /** Restarts the stall timeout for work that cannot be measured, but not for ever. */
-    void assumeProgress() {
-        if ((System.nanoTime() - progressNanoTime) / TRUSTED_STALLS < stallTimeout.toNanos()) {
-            stall = Deadline.after(stallTimeout);
-        }
     }
 
     /** Returns whether the total time has a limit. */

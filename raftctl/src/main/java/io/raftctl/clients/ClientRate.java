@@ -3,32 +3,30 @@ package io.raftctl.clients;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one client does at all nodes together. The rates are per second.
  *
  * @param name the name in its certificate, or empty if it goes by its host
  * @param hosts empty for the clients that the nodes' tables have no room for
- * @param newConnections null if only nodes of 1.2.0 or older report this client
- * @param receivedBytes what the nodes receive from it; null likewise
+ * @param receivedBytes what the nodes receive from it
  */
 public record ClientRate(
         String name,
         List<String> hosts,
         long connections,
-        @Nullable Double newConnections,
+        double newConnections,
         double reads,
         double writes,
-        @Nullable Double receivedBytes,
+        double receivedBytes,
         double sentBytes,
         long watches,
         double refused) {
@@ -68,14 +66,10 @@ public record ClientRate(
                 now.getName(),
                 now.getHost().isEmpty() ? List.of() : List.of(now.getHost()),
                 now.getConnections(),
-                now.hasOpenedConnections()
-                        ? node.perSecond(now.getOpenedConnections() - before.getOpenedConnections())
-                        : null,
+                node.perSecond(now.getOpenedConnections() - before.getOpenedConnections()),
                 node.perSecond(now.getReads() - before.getReads()),
                 node.perSecond(now.getWrites() - before.getWrites()),
-                now.hasReceivedBytes()
-                        ? node.perSecond(now.getReceivedBytes() - before.getReceivedBytes())
-                        : null,
+                node.perSecond(now.getReceivedBytes() - before.getReceivedBytes()),
                 node.perSecond(now.getSentBytes() - before.getSentBytes()),
                 now.getWatches(),
                 node.perSecond(now.getRefused() - before.getRefused()));
@@ -89,21 +83,13 @@ public record ClientRate(
                         .sorted()
                         .toList(),
                 connections + other.connections,
-                sum(newConnections, other.newConnections),
+                newConnections + other.newConnections,
                 reads + other.reads,
                 writes + other.writes,
-                sum(receivedBytes, other.receivedBytes),
+                receivedBytes + other.receivedBytes,
                 sentBytes + other.sentBytes,
                 watches + other.watches,
                 refused + other.refused);
-    }
-
-    private static @Nullable Double sum(@Nullable Double one, @Nullable Double other) {
-        return one == null ? other : (Double) (one + orZero(other));
-    }
-
-    private static double orZero(@Nullable Double rate) {
-        return Objects.requireNonNullElse(rate, 0.0);
     }
 
     public double requests() {
@@ -112,10 +98,10 @@ public record ClientRate(
 
     /** Returns its bytes in both directions, plus a charge for its requests and connections. */
     public double cost() {
-        return orZero(receivedBytes)
+        return receivedBytes
                 + sentBytes
                 + UNIT_COST * (requests() + connections)
-                + NEW_CONNECTION_COST * orZero(newConnections);
+                + NEW_CONNECTION_COST * newConnections;
     }
 
     /** Returns what tells this client from the others. */

@@ -38,7 +38,7 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
                                     ? String.join(",", client.hosts())
                                     : client.from()),
                     Column.of("CONNS", ClientRate::connections),
-                    Column.of("NEW/S", client -> rounded(client.newConnections())),
+                    Column.of("NEW/S", client -> Math.round(client.newConnections())),
                     Column.of("READS/S", client -> Math.round(client.reads())),
                     Column.of("WRITES/S", client -> Math.round(client.writes())),
                     Column.of("IN/S", client -> size(client.receivedBytes())),
@@ -94,11 +94,7 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
         Outcome outcome = probe.client().ask(node.address(), NodeActivity.request(false));
         Failure.checkInterrupted();
         if (!outcome.ok()) {
-            missing.put(
-                    node.name(),
-                    outcome.code() == ErrorCode.INVALID
-                            ? "its version does not count them"
-                            : outcome.message());
+            missing.put(node.name(), outcome.message());
         }
         return outcome.ok() ? outcome.response().getActivity() : null;
     }
@@ -118,22 +114,18 @@ public final class ClientsCommand extends Verb implements Callable<Integer> {
         listing.end(json -> json.strings("missingNodes", missing.keySet()));
     }
 
-    private static @Nullable Long rounded(@Nullable Double rate) {
-        return rate == null ? null : (Long) Math.round(rate);
-    }
-
-    private static @Nullable String size(@Nullable Double bytes) {
-        return bytes == null ? null : Text.size(Math.round(bytes));
+    private static String size(double bytes) {
+        return Text.size(Math.round(bytes));
     }
 
     private static void json(Json json, ClientRate client) {
         json.put("name", client.name().isEmpty() ? null : client.name())
                 .strings("hosts", client.hosts())
                 .put("connections", client.connections())
-                .put("newConnectionsPerSecond", rounded(client.newConnections()))
+                .put("newConnectionsPerSecond", Math.round(client.newConnections()))
                 .put("readsPerSecond", Math.round(client.reads()))
                 .put("writesPerSecond", Math.round(client.writes()))
-                .put("receivedBytesPerSecond", rounded(client.receivedBytes()))
+                .put("receivedBytesPerSecond", Math.round(client.receivedBytes()))
                 .put("sentBytesPerSecond", Math.round(client.sentBytes()))
                 .put("watches", client.watches())
                 .put("refusedPerSecond", Math.round(client.refused()));

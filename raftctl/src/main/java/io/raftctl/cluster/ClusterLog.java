@@ -10,8 +10,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.LogRead;
-import io.raftd.protocol.wire.LogStats;
-import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.Step;
 
@@ -26,12 +24,8 @@ import java.util.stream.Stream;
  * the least. So each read goes to a node that has the entry, and to the next if that one fails.
  */
 public final class ClusterLog {
-    /**
-     * What one node has.
-     *
-     * @param archives false for a version that has only its log, and lists no bases
-     */
-    public record Reach(String node, ArchiveListed listed, boolean archives) {
+    /** What one node has. */
+    public record Reach(String node, ArchiveListed listed) {
         /** Returns whether the node has all entries from {@code from} to {@code to}. */
         public boolean has(long from, long to) {
             return listed.getFirstIndex() <= from && to <= listed.getLastIndex();
@@ -87,20 +81,7 @@ public final class ClusterLog {
 
     private Reach reach(String node) {
         Outcome outcome = askArchive(node, ArchiveRead.newBuilder());
-        if (outcome.code() != ErrorCode.INVALID) {
-            return new Reach(node, Failure.check(outcome).response().getArchive(), true);
-        }
-        LogStatsResult stats = Failure.check(
-                        ask(node, Request.newBuilder().setLogStats(LogStats.getDefaultInstance())))
-                .response()
-                .getLogStats();
-        return new Reach(
-                node,
-                ArchiveListed.newBuilder()
-                        .setFirstIndex(stats.getFirstIndex())
-                        .setLastIndex(stats.getCommitIndex())
-                        .build(),
-                false);
+        return new Reach(node, Failure.check(outcome).response().getArchive());
     }
 
     /** Returns what each node that answered has, the preferred one first. */
@@ -155,9 +136,7 @@ public final class ClusterLog {
 
     private byte[] records(Reach reach, long from, int maxBytes) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
-        Outcome outcome = reach.archives
-                ? askArchive(reach.node, ArchiveRead.newBuilder().setLog(read))
-                : ask(reach.node, Request.newBuilder().setLogRead(read));
+        Outcome outcome = askArchive(reach.node, ArchiveRead.newBuilder().setLog(read));
         if (Failure.check(outcome).body().isEmpty()) {
             throw gone(reach.node + " no longer has entry " + from);
         }
@@ -166,13 +145,10 @@ public final class ClusterLog {
 
     /**
      * Has the furthest node find the places where a leader's clock was set, which saves fetching
-     * the whole log. The runs may end early, and a node of an older version lists none.
+     * the whole log. The runs may end early.
      */
     public List<ArchiveListed.ClockRun> clockRuns(ProgressReporter progress) {
         Reach furthest = furthest();
-        if (!furthest.archives) {
-            return List.of();
-        }
         long first = furthest.listed.getFirstIndex();
         long last = furthest.listed.getLastIndex();
         ArchiveRead.Builder read = ArchiveRead.newBuilder().setClockRuns(true);

@@ -45,7 +45,6 @@ public final class ClusterProbe implements Closeable {
     private final Machine machine;
     private final Duration timeout;
     private final long maxLag;
-    private final StallWatch stalls = new StallWatch();
 
     /** Creates a probe with the user's timeout for a request. */
     public ClusterProbe(Globals globals) {
@@ -111,26 +110,14 @@ public final class ClusterProbe implements Closeable {
 
     private List<Sighting> rechecked(Duration limit) {
         List<Sighting> first = CrowdedNodes.poll(machine, limit, this::statuses, this::combine);
-        return withStalls(new StatusRecheck(
+        return new StatusRecheck(
                         machine, first, this::combine, address -> client.ask(address, QUERY, limit))
-                .sightings());
+                .sightings();
     }
 
     /** Returns a view in which to look for doubtful answers. The limit on the lag plays no part. */
     private ClusterView combine(List<Sighting> sightings) {
         return ClusterView.of(client.cluster(), sightings, ClusterView.LAG_BY_TIME);
-    }
-
-    /**
-     * Adds the stalls that an old leader does not report. Call this on one thread, for each poll.
-     */
-    public List<Sighting> withStalls(List<Sighting> poll) {
-        boolean oldLeader = poll.stream()
-                .map(Sighting::status)
-                .anyMatch(status -> status != null
-                        && status.getPeersCount() > 0
-                        && status.getPeers(0).getPace().getLimitMs() == 0);
-        return oldLeader ? stalls.observe(poll, combine(poll), machine.nanoTime()) : poll;
     }
 
     /** Combines the result of {@link #statuses} into a view. Fails if no node has answered. */
@@ -171,12 +158,12 @@ public final class ClusterProbe implements Closeable {
 
     /** Asks every node for its status, and returns each node's answer or error. */
     public List<Sighting> statuses(Duration limit) {
-        return withStalls(statuses(limit, early -> {}));
+        return statuses(limit, early -> {});
     }
 
     /**
-     * Also passes each answer to {@code early} as it arrives, and adds no stalls. Several threads
-     * may call this at once.
+     * Also passes each answer to {@code early} as it arrives. Several threads may call this at
+     * once.
      */
     public List<Sighting> statuses(Duration limit, Consumer<Sighting> early) {
         long startMs = machine.currentTimeMillis();

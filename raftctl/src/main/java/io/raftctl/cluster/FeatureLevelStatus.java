@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the feature-level part of {@code raftctl status}. The feature level is a number that
- * determines which features the cluster may use. The output shows the current level, the highest
- * possible level, and the members that prevent a higher level.
+ * Prints the feature-level part of {@code raftctl status}. The output shows the current level, the
+ * highest possible level, and the members that prevent a higher level.
  *
  * @param node the status to report from, or null if no member has answered
  */

@@ -39,7 +39,7 @@ public final class KeyCursor<T> {
         });
     }
 
-    /** Reads with scans, which old nodes serve too. A scan that holds gets each page's revision. */
+    /** Reads with scans. A scan that holds gets each page's revision. */
     public static KeyCursor<Item> scan(Scan.Builder scan, Function<Scan, Outcome> read) {
         return new KeyCursor<>(last -> {
             Scan next = (last == null ? scan : scan.setAfter(last.getKey())).build();

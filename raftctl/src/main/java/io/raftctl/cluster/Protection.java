@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
 import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AuthRead;
 import io.raftd.protocol.wire.Request;
 
@@ -9,18 +10,11 @@ import io.raftd.protocol.wire.Request;
 public final class Protection {
     private Protection() {}
 
-    /**
-     * Returns whether the cluster has authentication on, or at least limits this caller. The store
-     * must be a plain one, so that an old release can be recognized.
-     */
+    /** Returns whether the cluster has authentication on, or at least limits this caller. */
     public static boolean isOn(Store store) {
         Outcome outcome =
                 store.attempt(Request.newBuilder().setAuthRead(AuthRead.getDefaultInstance()));
-        return switch (outcome.code()) {
-            case DENIED -> true;
-            // A release without users does not know the request.
-            case INVALID -> false;
-            default -> Failure.check(outcome).response().getAccounts().getEnabled();
-        };
+        return outcome.code() == ErrorCode.DENIED
+                || Failure.check(outcome).response().getAccounts().getEnabled();
     }
 }

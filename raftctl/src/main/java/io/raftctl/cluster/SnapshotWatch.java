@@ -47,11 +47,8 @@ public final class SnapshotWatch {
         return worked && passes <= MAX_PASSES;
     }
 
-    /** Release 1.1 counts bytes, but does not report the pass that is in progress. */
     private boolean hasEndedAPass(Status status) {
-        return status.hasSnapshotWork()
-                ? status.getSnapshotWork().getDoneBytes() < doneBytes
-                : !status.getVersion().startsWith("1.1.");
+        return !status.hasSnapshotWork() || status.getSnapshotWork().getDoneBytes() < doneBytes;
     }
 
     public static boolean isLoading(@Nullable NodeView node) {

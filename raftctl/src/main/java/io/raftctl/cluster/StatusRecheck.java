@@ -13,14 +13,12 @@ import io.raftd.protocol.wire.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks nodes for their status again where one answer cannot tell a fault from a momentary state. A
- * link that is reported as broken may just be opening. And a leader of an older release does not
- * report whether a follower that is behind still makes progress.
+ * link that is reported as broken may just be opening.
  */
 final class StatusRecheck {
     private static final Duration FOR_LINKS = Duration.ofSeconds(1);
@@ -47,13 +45,6 @@ final class StatusRecheck {
     /** Returns the first sightings, corrected by what the later answers show. */
     List<Sighting> sightings() {
         Deadline.after(machine, FOR_LINKS).await(INTERVAL, this::areLinked);
-        ClusterView view = combine.apply(sightings);
-        NodeView leader = view.leaderNode();
-        List<NodeView> behind = new ArrayList<>(view.members());
-        behind.removeIf(node -> !StallWatch.isInDoubt(view, node));
-        if (leader != null && !behind.isEmpty()) {
-            Deadline.after(machine, StallWatch.LIMIT).await(INTERVAL, () -> haveStored(behind));
-        }
         return sightings;
     }
 
@@ -61,12 +52,7 @@ final class StatusRecheck {
         for (NodeView node : unlinked()) {
             Status later = askAgain(node);
             if (later != null) {
-                amend(
-                        node,
-                        status -> status.clearProblems()
-                                .clearBrokenLinks()
-                                .addAllProblems(later.getProblemsList())
-                                .addAllBrokenLinks(later.getBrokenLinksList()));
+                replaceLinks(node, later);
             }
         }
         return unlinked().isEmpty();
@@ -80,35 +66,20 @@ final class StatusRecheck {
                 .toList();
     }
 
-    /**
-     * Updates what the leader knows of its peers, and returns whether all of these have advanced.
-     */
-    private boolean haveStored(List<NodeView> behind) {
-        NodeView leader = combine.apply(sightings).leaderNode();
-        Status later = leader == null ? null : askAgain(leader);
-        if (leader == null || later == null || later.getPeersCount() == 0) {
-            return true;
-        }
-        amend(leader, status -> status.clearPeers().addAllPeers(later.getPeersList()));
-        return behind.stream()
-                .noneMatch(node -> later.getPeersList().stream()
-                        .anyMatch(peer -> peer.getDisk()
-                                        .equals(requireNonNull(node.status()).getDisk())
-                                && peer.getMatchIndex()
-                                        == requireNonNull(node.progress()).matchIndex()));
-    }
-
     private @Nullable Status askAgain(NodeView node) {
         Status later =
                 ask.apply(sightings.get(indexOf(node)).address()).response().getStatus();
         return later.getDisk().equals(requireNonNull(node.status()).getDisk()) ? later : null;
     }
 
-    private void amend(NodeView node, Consumer<Status.Builder> change) {
+    private void replaceLinks(NodeView node, Status later) {
         int index = indexOf(node);
         Sighting first = sightings.get(index);
-        Status.Builder status = requireNonNull(first.status()).toBuilder();
-        change.accept(status);
+        Status.Builder status = requireNonNull(first.status()).toBuilder()
+                .clearProblems()
+                .clearBrokenLinks()
+                .addAllProblems(later.getProblemsList())
+                .addAllBrokenLinks(later.getBrokenLinksList());
         sightings.set(index, first.withStatus(status.build()));
     }
 

@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.AuthRead;
 import io.raftd.protocol.wire.LeaseList;
@@ -29,23 +28,16 @@ public final class Store {
         this.send = send;
     }
 
-    /** Returns a store whose errors name the nodes that are too old for a request. */
     public static Store of(ClusterClient client) {
-        Store plain = plain(client);
-        return new Store(request -> UpgradeAdvice.explain(client, plain.attempt(request)));
-    }
-
-    /** Returns a store that adds no advice, for callers that handle old nodes themselves. */
-    public static Store plain(ClusterClient client) {
         return new Store(request -> client.call(request.build(), ByteString.EMPTY));
     }
 
     /**
-     * Returns a plain store for a verb whose {@code --user} is for etcd. If raftd wants a login,
-     * even an attempt fails, and says how else to log in.
+     * Returns a store for a verb whose {@code --user} is for etcd. If raftd wants a login, even an
+     * attempt fails, and says how else to log in.
      */
     public static Store besideEtcd(ClusterClient client) {
-        return new Store(plain(client).send.andThen(Store::requireLogin));
+        return new Store(of(client).send.andThen(Store::requireLogin));
     }
 
     private static Outcome requireLogin(Outcome outcome) {

@@ -187,7 +187,7 @@ public record WaitCondition(
             Status own = node.status();
             // A leader's own progress includes the entries that it has yet to store.
             return progress != null
-                    && (!own.hasDurableIndex() || own.getDurableIndex() >= target)
+                    && own.getDurableIndex() >= target
                     && view.fitness(node) == Fitness.FIT
                     && progress.matchIndex() >= target
                     && own.getAppliedIndex() >= target;

@@ -89,7 +89,7 @@ final class DashboardProbe implements Closeable {
 
     private Poll complete(StatusBoard.Reading reading, long deadline) throws InterruptedException {
         long timeMs = System.currentTimeMillis();
-        List<Sighting> sightings = probe.withStalls(reading.sightings());
+        List<Sighting> sightings = reading.sightings();
         UUID clusterId = probe.client().cluster();
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterView.LAG_BY_TIME);
         for (NodeView node : view.nodes()) {

@@ -14,6 +14,7 @@ import io.raftd.client.Contact;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -191,13 +192,18 @@ final class RecordingCodec {
 
     private static Sighting sighting(JsonFields node) {
         String status = node.stringOrNull("status");
+        String error = node.stringOrNull("error");
         try {
             return new Sighting(
                     node.string("address"),
-                    status == null ? null : Status.parseFrom(Base64.getDecoder().decode(status)),
-                    node.stringOrNull("error"),
+                    status == null
+                            ? null
+                            : RecordedStatus.complete(
+                                    Status.parseFrom(Base64.getDecoder().decode(status))),
+                    error,
                     node.numberOrNull("clockOffsetMs"),
-                    contact(node));
+                    contact(node),
+                    error == null ? Advice.NONE : WireText.advice(error));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("a status cannot be decoded", e);
         }

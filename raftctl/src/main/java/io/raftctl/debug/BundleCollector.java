@@ -254,9 +254,6 @@ final class BundleCollector implements Closeable {
             // certificate is limited, and a bundle must not reveal keys.
             throw new Failure(ErrorCode.DENIED, "only an admin may read them");
         }
-        if (outcome.code() == ErrorCode.INVALID) {
-            throw new Failure(ErrorCode.INVALID, "its version of raftd cannot send them");
-        }
         return Failure.check(outcome).response();
     }
 

@@ -316,11 +316,7 @@ public record MemberAdvice(ClusterView view) {
         }
         String witness = node.witness();
         if (witness != null) {
-            return List.of(Step.of(
-                    canRelay(witness)
-                            ? "check the network to it, from here and from " + witness
-                            : "check your network path to it, or upgrade " + witness
-                                    + " so that it relays"));
+            return List.of(Step.of("check the network to it, from here and from " + witness));
         }
         List<Step> other = MemberLookup.hasLostDisk(view, node) ? null : ifMoved(node);
         other = other == null ? bySuccessor(node) : other;
@@ -353,18 +349,6 @@ public record MemberAdvice(ClusterView view) {
             steps.add(remove("if it is gone for good:", node).otherwise());
         }
         return steps;
-    }
-
-    /**
-     * Returns whether the member with this id can forward raftctl's requests to a node that raftctl
-     * cannot reach directly. A member's status does not say so explicitly. But forwarding was added
-     * in release 1.0.0, together with the status field for the leader priority, so this method
-     * tests whether that field is present.
-     */
-    private boolean canRelay(String id) {
-        return view.allCalled(id).stream()
-                .map(NodeView::status)
-                .anyMatch(status -> status != null && status.hasLeaderPriority());
     }
 
     /**
@@ -476,9 +460,6 @@ public record MemberAdvice(ClusterView view) {
                     Step.note("to add it again:").command("member", "add", id, joiner.address()));
         }
         boolean sameId = id.equals(old.id());
-        if (!sameId && MemberLookup.needsUniqueAddresses(view)) {
-            return List.of(remove("", old), Step.run("member", "add", id, joiner.address()));
-        }
         return List.of(Step.of(sameId ? "mount its old disk, or:" : "")
                 .command(
                         "member",

@@ -223,15 +223,4 @@ public final class MemberLookup {
             return node.address();
         }
     }
-
-    /**
-     * Returns whether the leader runs an old release that refuses two members at one address, even
-     * while one replaces the other. Such a leader is recognized by a field that is missing from its
-     * status: newer leaders report, for each follower, by how many milliseconds it may lag. The
-     * missing field reads as 0.
-     */
-    public static boolean needsUniqueAddresses(ClusterView view) {
-        return view.leaderNode() != null
-                && view.members().stream().allMatch(member -> view.pace(member).getLimitMs() == 0);
-    }
 }

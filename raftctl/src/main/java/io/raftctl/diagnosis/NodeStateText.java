@@ -26,6 +26,9 @@ public final class NodeStateText {
     public static String of(ClusterView view, NodeView node) {
         Status status = node.status();
         NodeView.Progress progress = node.progress();
+        if (node.isRefused()) {
+            return "refused";
+        }
         if (node.witness() != null) {
             return node.isBusy() ? "up, but busy" : "up, says " + node.witness();
         }

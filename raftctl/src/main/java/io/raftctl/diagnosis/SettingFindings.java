@@ -21,8 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * Compares the settings of nodes. Each node reports those in which the members must or should
- * agree, so raftctl needs no list of them. A node of release 1.3.0 or older reports none, and is
- * left out.
+ * agree, so raftctl needs no list of them.
  */
 public final class SettingFindings {
     private static final Step SHOW = Step.run("member", "settings");

@@ -36,8 +36,8 @@
  *   <li>If the nodes do not report the fact yet, add a field to {@code Status} in
  *       {@code client.proto}, and fill it in the daemon's {@code StatusReport}. That class gets
  *       measurements from {@code Gauges} and {@code NodeGauges}, and Raft's state from
- *       {@code NodeStatus} and {@code StatusReader}. Older nodes leave the field unset, so its
- *       default must mean "no problem".
+ *       {@code NodeStatus} and {@code StatusReader}. Nodes of the previous release leave the field
+ *       unset, so its default must mean "no problem".
  *   <li>Add a row to {@code FindingCode}. A warning makes the cluster degraded, while a note
  *       changes no exit code. Mark the row as {@code lasting} if {@code wait healthy} should not
  *       wait for it.

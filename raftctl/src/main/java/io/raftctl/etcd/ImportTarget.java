@@ -105,7 +105,6 @@ final class ImportTarget implements AutoCloseable {
     }
 
     private Outcome attempt(Restore.Builder step) {
-        // An older node reads the id before it finds that it does not know the step.
         step.setId(Uuids.bytes(UUID.randomUUID()));
         return raftd.attempt(Request.newBuilder().setRestore(step));
     }
@@ -116,7 +115,6 @@ final class ImportTarget implements AutoCloseable {
             case COMPARE_FAILED -> "clients have written to raftd";
             case DENIED -> "you are not an admin of raftd";
             case REFUSED -> "raftd's feature level is below " + RestoreStep.IMPORT_LEVEL;
-            case INVALID -> "raftd's release is too old";
             default -> throw Failure.of(outcome);
         };
     }
@@ -149,7 +147,7 @@ final class ImportTarget implements AutoCloseable {
         if (leases.contains(id)) {
             return;
         }
-        Outcome outcome = Store.plain(client)
+        Outcome outcome = Store.of(client)
                 .attempt(LeaseOp.newBuilder()
                         .setGrant(LeaseOp.Grant.newBuilder().setId(id).setTtlMs(ttlMs)));
         if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_EXISTS) {
@@ -181,7 +179,7 @@ final class ImportTarget implements AutoCloseable {
     }
 
     private Outcome renew(List<Long> ids) {
-        return Store.plain(client)
+        return Store.of(client)
                 .attempt(
                         LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
     }
@@ -209,7 +207,7 @@ final class ImportTarget implements AutoCloseable {
     }
 
     private void write(List<Txn.Op> puts) {
-        Outcome outcome = Store.plain(client).attempt(WideTxn.of(puts));
+        Outcome outcome = Store.of(client).attempt(WideTxn.of(puts));
         if (outcome.code() == ErrorCode.TOO_LARGE) {
             throw Failure.of(outcome)
                     .withMessage("raftd refuses the write at the key " + key(puts.get(0))

@@ -33,8 +33,6 @@ final class AskedNodes implements Closeable {
     /** Why a node has not answered the latest request, by its label. */
     private final Map<String, String> missing = new TreeMap<>();
 
-    private boolean tooOld;
-
     /**
      * Connects to the cluster.
      *
@@ -107,9 +105,6 @@ final class AskedNodes implements Closeable {
                 responses.put(node, outcome.response());
             } else if (outcome.code() == ErrorCode.DENIED) {
                 throw Failure.of(outcome);
-            } else if (outcome.code() == ErrorCode.INVALID) {
-                tooOld = true;
-                missing.put(node, "its version of raftd cannot send them");
             } else {
                 missing.put(node, outcome.advice().problem());
             }
@@ -127,16 +122,12 @@ final class AskedNodes implements Closeable {
 
     private Failure failure() {
         return new Failure(
-                        tooOld ? ErrorCode.FAILED : ErrorCode.UNREACHABLE,
+                        ErrorCode.UNREACHABLE,
                         "cannot read the " + topic + " of " + (named == null ? "any node" : named),
                         missing.entrySet().stream()
                                 .map(node -> new Failure.Endpoint(node.getKey(), node.getValue()))
                                 .toList())
-                .withNext(
-                        tooOld
-                                ? Step.of("upgrade raftd, or see what the nodes have recorded:")
-                                        .command("events")
-                                : Step.run("doctor"));
+                .withNext(Step.run("doctor"));
     }
 
     @Override

@@ -4,8 +4,6 @@ import io.raftd.protocol.wire.Diagnostics;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;
-import io.raftd.text.InvalidInputException;
-import io.raftd.units.Quantities;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,22 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param byNode the values, sorted by the nodes' ids
  */
 record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNode) {
-    private static final String DEFAULT = " (default)";
-
-    private static final List<Function<String, Object>> QUANTITIES =
-            List.of(Quantities::duration, Quantities::bytes);
 
     /**
      * A setting on one node.
      *
      * @param text the value, or null if the setting has none
-     * @param source "flag", "environment", "file" or "default", or null if the node does not say
+     * @param source "flag", "environment", "file" or "default"
      * @param place the file and line, or the variable, or null
      */
     record Value(
-            @Nullable String text,
-            @Nullable String source,
-            @Nullable String place) {}
+            @Nullable String text, String source, @Nullable String place) {}
 
     /** Returns all settings of the nodes that have answered, sorted by name. */
     static List<ComparedSetting> of(Map<String, Response> nodes) {
@@ -47,14 +38,12 @@ record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNo
         nodes.forEach((node, response) -> {
             Diagnostics report = response.getDiagnostics();
             for (SettingInfo setting : report.getEffectiveList()) {
-                byNode(values, setting.getName()).put(node, value(setting));
+                values.computeIfAbsent(setting.getName(), unused -> new TreeMap<>())
+                        .put(node, value(setting));
                 agreements.merge(
                         setting.getName(),
                         setting.getAgreement(),
                         (one, other) -> one.compareTo(other) > 0 ? one : other);
-            }
-            if (report.getEffectiveCount() == 0) {
-                report.getSettingsList().forEach(line -> addLine(values, node, line));
             }
         });
         List<ComparedSetting> all = new ArrayList<>();
@@ -74,10 +63,6 @@ record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNo
         return new Value(isSwitch ? "false" : null, "default", null);
     }
 
-    private static Map<String, Value> byNode(Map<String, Map<String, Value>> values, String name) {
-        return values.computeIfAbsent(name, unused -> new TreeMap<>());
-    }
-
     private static Value value(SettingInfo setting) {
         return new Value(
                 setting.getValue().isEmpty() ? null : setting.getValue(),
@@ -85,44 +70,8 @@ record ComparedSetting(String name, Agreement agreement, Map<String, Value> byNo
                 setting.getPlace().isEmpty() ? null : setting.getPlace());
     }
 
-    /**
-     * Adds a setting of a node of release 1.3.0 or older. Such a node sends only lines of text,
-     * with the values as they were typed at its start, and omits what is not set.
-     */
-    private static void addLine(Map<String, Map<String, Value>> values, String node, String line) {
-        String[] parts = line.split(" = ", 2);
-        String text = parts[parts.length - 1];
-        byNode(values, parts[0])
-                .put(
-                        node,
-                        text.endsWith(DEFAULT)
-                                ? new Value(
-                                        text.substring(0, text.length() - DEFAULT.length()),
-                                        "default",
-                                        null)
-                                : new Value(text, null, null));
-    }
-
     boolean differs() {
-        boolean asTyped = byNode.values().stream().anyMatch(value -> value.source == null);
-        return byNode.values().stream()
-                        .map(value ->
-                                asTyped && value.text != null ? amount(value.text) : value.text)
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
-    /** Returns what a duration or a size means, so that 2000ms equals 2s. Other texts stay. */
-    private static Object amount(String text) {
-        for (Function<String, Object> parser : QUANTITIES) {
-            try {
-                return parser.apply(text);
-            } catch (InvalidInputException ofAnotherKind) {
-                // It may be of the next kind.
-            }
-        }
-        return text;
+        return byNode.values().stream().map(Value::text).distinct().count() > 1;
     }
 
     boolean hasValue() {

@@ -113,9 +113,7 @@ record SettingsDocument(List<String> nodes, List<ComparedSetting> settings, List
     }
 
     private static String origin(Value value, boolean wide) {
-        return wide && value.place() != null
-                ? value.place()
-                : Objects.requireNonNullElse(value.source(), "set");
+        return wide && value.place() != null ? value.place() : value.source();
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyPath;
-import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
 
@@ -59,24 +58,9 @@ public record Branch(ByteString name, long keys, long bytes) {
                     .forEach(each -> add(
                             branches, new Branch(each.getName(), each.getKeys(), each.getBytes())));
             scan.setRevision(page.getRevision()).setAfter(page.getLastKey());
-            // An older node adds nothing up, and sends the items.
-            for (Item item : page.getItemsList()) {
-                add(branches, of(item, scan));
-                scan.setAfter(item.getKey());
-            }
             more = page.getMore() && !scan.getAfter().isEmpty();
         }
         return branches;
-    }
-
-    private static Branch of(Item item, Scan.Builder scan) {
-        ByteString key = item.getKey();
-        int from = scan.getPrefix().size();
-        int end = scan.getDetail() == Scan.Detail.TOTAL
-                ? from
-                : KeyPath.endOfPart(key.toByteArray(), from);
-        return new Branch(
-                key.substring(from, end), 1, (long) key.size() + item.getValue().size());
     }
 
     private static void add(List<Branch> branches, Branch next) {

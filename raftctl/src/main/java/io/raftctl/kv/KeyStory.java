@@ -30,26 +30,13 @@ public record KeyStory(KeyValue item, List<String> changes) {
     private static final int MAX_PAGES = 20;
 
     public static KeyStory read(ClusterClient client, ByteString key) {
-        Outcome outcome =
-                Store.plain(client).attempt(Txn.Range.newBuilder().setKeys(KvRequests.key(key)));
-        if (outcome.code() == ErrorCode.INVALID) {
-            return new KeyStory(withoutTransactions(client, key), List.of());
-        }
-        TxnResult.OpResult found = Failure.check(outcome).response().getTxn().getResults(0);
+        TxnResult.OpResult found = Store.of(client)
+                .read(Txn.Range.newBuilder().setKeys(KvRequests.key(key)))
+                .getResults(0);
         if (found.getItemsCount() == 0) {
             throw new Failure(ErrorCode.NOT_FOUND, "the key does not exist any more");
         }
         return new KeyStory(found.getItems(0), changes(client, found.getItems(0)));
-    }
-
-    private static KeyValue withoutTransactions(ClusterClient client, ByteString key) {
-        Outcome outcome = Failure.check(client.get(key, false));
-        return KeyValue.newBuilder()
-                .setKey(key)
-                .setValue(outcome.body())
-                .setModRevision(outcome.response().getGot().getModRevision())
-                .setVersion(outcome.response().getGot().getVersion())
-                .build();
     }
 
     /** Returns none unless the search reaches the last write. */
@@ -62,7 +49,7 @@ public record KeyStory(KeyValue item, List<String> changes) {
                     .getReadBuilder()
                     .setKeys(KvRequests.key(item.getKey()))
                     .setFrom(from);
-            Outcome outcome = Store.plain(client).attempt(request);
+            Outcome outcome = Store.of(client).attempt(request);
             if (from > 0
                     && outcome.response().getRejection().getCause() == Rejection.Cause.COMPACTED) {
                 from = 0;

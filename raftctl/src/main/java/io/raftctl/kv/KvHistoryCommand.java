@@ -66,7 +66,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
         if (changed) {
             Request.Builder request = Request.newBuilder();
             request.getHistoryBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
-            requests.written(Store.plain(requests.client()).attempt(request));
+            requests.written(Store.of(requests.client()).attempt(request));
             globals().invocation().changed();
         }
         globals()

@@ -9,7 +9,6 @@ import io.raftctl.cli.TypedKey;
 import io.raftctl.cluster.Store;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
@@ -21,9 +20,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
-import io.raftd.text.Advice;
 import io.raftd.text.Step;
-import java.util.List;
 
 /**
  * Adds to the {@link Store} what only the {@code raftctl kv} verbs need: errors that explain a
@@ -71,7 +68,7 @@ record KvRequests(Globals globals, ClusterClient client) {
     /** Returns the response to a write, or throws if the write failed. */
     Response written(Outcome outcome) {
         if (!outcome.ok()) {
-            throw KvFailures.ofWrite(UpgradeAdvice.explain(client, outcome));
+            throw KvFailures.ofWrite(outcome);
         }
         return outcome.response();
     }
@@ -132,27 +129,10 @@ record KvRequests(Globals globals, ClusterClient client) {
         return Failure.check(outcome).response();
     }
 
-    /**
-     * Returns whether the cluster has begun to keep a history. Fails if it cannot keep a history
-     * because some nodes run an older version of raftd.
-     */
+    /** Returns false only under a leader of 1.4.0, which starts the history on demand. */
     boolean keepsHistory() {
         Request.Builder status = Request.newBuilder().setStatus(StatusQuery.getDefaultInstance());
-        if (read(status, 0).getStatus().getCoordination().getHistoryLimitBytes() > 0) {
-            return true;
-        }
-        Outcome unexplained = new Outcome(
-                ErrorCode.REFUSED,
-                "",
-                Response.getDefaultInstance(),
-                ByteString.EMPTY,
-                List.of(),
-                Advice.NONE);
-        Outcome explained = UpgradeAdvice.explain(client, unexplained);
-        if (!explained.equals(unexplained)) {
-            throw Failure.of(explained);
-        }
-        return false;
+        return read(status, 0).getStatus().getCoordination().getHistoryLimitBytes() > 0;
     }
 
     void requireHistory() {

@@ -5,7 +5,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.member.ChangeDescription;
-import io.raftctl.member.LeaderPriority;
 import io.raftctl.member.MemberArguments;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -18,7 +17,6 @@ import io.raftd.protocol.wire.Transferred;
 import io.raftd.text.Step;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leader to transfer leadership to another voter, and prints the result. */
@@ -70,10 +68,10 @@ final class LeadershipTransfer {
     /** Says that the transfer will not last, if another voter has a higher priority. */
     private void warnOfHigherPriority(ClusterView view, String target) {
         NodeView successor = target.isEmpty() ? null : view.member(target);
-        Integer own = successor == null ? null : LeaderPriority.of(successor);
-        if (own == null) {
+        if (successor == null || successor.status() == null) {
             return;
         }
+        int own = priority(successor);
         view.members().stream()
                 .filter(node -> node.isVoter() && priority(node) > own)
                 .max(Comparator.comparingInt(LeadershipTransfer::priority))
@@ -83,7 +81,7 @@ final class LeadershipTransfer {
     }
 
     private static int priority(NodeView node) {
-        return Objects.requireNonNullElse(LeaderPriority.of(node), 0);
+        return node.status() == null ? 0 : node.status().getLeaderPriority();
     }
 
     private static Transferred check(Outcome outcome, ClusterView view, String target) {

@@ -38,9 +38,6 @@ record LeasePages(ClusterClient client) {
         do {
             read = read(LeaseOp.Read.newBuilder().setAfterId(after));
             List<LeaseList.Entry> leases = new ArrayList<>(read.getLeasesList());
-            if (!leases.isEmpty() && Long.compareUnsigned(leases.get(0).getId(), after) <= 0) {
-                throw cannotPage();
-            }
             if (read.getMore()) {
                 LeaseList.Entry last = leases.remove(leases.size() - 1);
                 after = last.getId();
@@ -66,20 +63,9 @@ record LeasePages(ClusterClient client) {
             int count = lease.getKeysCount();
             ByteString after = count == 0 ? ByteString.EMPTY : lease.getKeys(count - 1);
             read = read(LeaseOp.Read.newBuilder().setId(start.getId()).setAfterKey(after));
-            for (LeaseList.Entry part : read.getLeasesList()) {
-                if (count > 0 && part.getKeysList().contains(after)) {
-                    throw cannotPage();
-                }
-                lease.addAllKeys(part.getKeysList());
-            }
+            read.getLeasesList().forEach(part -> lease.addAllKeys(part.getKeysList()));
         } while (read.getMore());
         return lease.build();
-    }
-
-    /** An older release ignores where a page should start. */
-    private static Failure cannotPage() {
-        return new Failure(ErrorCode.REFUSED, "this raftd lists only 4 MiB of leases")
-                .withNext("upgrade raftd");
     }
 
     private LeaseList read(LeaseOp.Read.Builder read) {

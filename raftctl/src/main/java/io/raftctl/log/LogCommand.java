@@ -29,7 +29,6 @@ public final class LogCommand extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("show")) return new LogShowCommand();
-        if (name.isAlias("tail")) return LogShowCommand.tail();
         if (name.is("stats")) return new LogStatsCommand();
         if (name.is("compare")) return new LogCompareCommand();
         if (name.is("verify")) return new LogVerifyCommand();

@@ -55,18 +55,10 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private List<String> by = List.of();
     private boolean values;
     private boolean follow;
-    private boolean isTail;
     private boolean saidThatCallersLack;
 
     /** Supplies the entries before a running node's log, if the options ask for them. */
     private @Nullable ClusterLog older;
-
-    /** Returns the verb as {@code log tail}, which shows ten entries by default. */
-    static LogShowCommand tail() {
-        LogShowCommand tail = new LogShowCommand();
-        tail.isTail = true;
-        return tail;
-    }
 
     @Override
     public void describe(Syntax syntax) {
@@ -77,8 +69,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                         + " Runs of lease renewals take one line. -o wide cuts and folds nothing,"
                         + " and adds the type, size and time of each entry.",
                 "The column BY names the caller: its user, the name in its certificate, or the"
-                        + " address from which it connected. A new cluster records callers once it"
-                        + " keeps a history; see 'raftctl kv history --help'.",
+                        + " address from which it connected.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
                 "--from, --to, --since, --prefix and --by also search the entries that nodes keep"
                         + " because of raftd's --keep-log. Unless you name a node, they come from"
@@ -142,15 +133,13 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** A bare number is an index, or for {@code log tail} the number of entries. */
+    /** A bare number is an index. */
     private void completeRange() {
         if (from != null || to != null || last != null) {
             return;
         }
         Long number = source.takeNumber(globals());
-        if (isTail) {
-            last = number == null ? 10 : SharedOptions.count(number.toString());
-        } else if (number != null) {
+        if (number != null) {
             from = number;
             to = follow ? null : number;
         }

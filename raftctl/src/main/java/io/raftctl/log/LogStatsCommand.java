@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LogStatsCommand extends Verb implements Callable<Integer> {
     /**
      * The output. The commit index and the applied index are null for a stopped node. So is the
-     * disk, also for a node of 1.1.0 or earlier.
+     * disk, also until a node has measured it.
      */
     private record Extent(
             @Nullable String node,

@@ -147,7 +147,7 @@ public final class ChangeRequester implements Closeable {
     }
 
     private static NodeView outsider(String id, @Nullable String disk, @Nullable Status status) {
-        return new NodeView(id, id, disk, NodeView.Membership.NONE, status, null, null, null, null);
+        return NodeView.of(id, id, disk, NodeView.Membership.NONE, status);
     }
 
     private ZoneChange zones(MembersChanged changed, boolean isPlan) {
@@ -290,9 +290,7 @@ public final class ChangeRequester implements Closeable {
                         .build();
     }
 
-    /**
-     * Returns whether the reports show faults that older nodes do not tell their leader, or heed.
-     */
+    /** Returns whether the reports show faults of which the leader may not know. */
     private boolean hasHiddenFaults() {
         return latest.leader() != null
                 && (latest.has(Reason.Code.NO_CONNECTION)

@@ -15,11 +15,6 @@ enum JoinStep {
     /** Another data directory answers under its name, so it will never catch up. */
     SUPERSEDED;
 
-    /**
-     * An older leader counts entries. This is well below the lag at which it refuses a promotion.
-     */
-    private static final long CAUGHT_UP_LAG = 500;
-
     /** {@code learner} is null if the view does not list it. */
     static JoinStep of(ClusterView view, @Nullable NodeView learner) {
         if (learner != null && MemberLookup.hasLostDisk(view, learner)) {
@@ -30,10 +25,8 @@ enum JoinStep {
             return CATCHING_UP;
         }
         PeerStatus.Pace pace = view.pace(learner);
-        boolean keepsUp = pace.getLimitMs() == 0
-                ? progress.lagEntries() <= CAUGHT_UP_LAG
-                : pace.hasLagMs()
-                        && Math.max(pace.getLagMs(), pace.getStalledMs()) <= pace.getLimitMs();
+        boolean keepsUp = pace.hasLagMs()
+                && Math.max(pace.getLagMs(), pace.getStalledMs()) <= pace.getLimitMs();
         return keepsUp
                         && progress.matchIndex()
                                 >= Objects.requireNonNullElse(view.configIndex(), 1L)

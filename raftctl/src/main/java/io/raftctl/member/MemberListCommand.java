@@ -74,12 +74,12 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
     private static List<Column<NodeView>> columns(ClusterView view) {
         List<Column<NodeView>> columns = new ArrayList<>(COLUMNS);
         if (view.members().stream()
-                        .map(LeaderPriority::of)
+                        .map(MemberListCommand::priority)
                         .filter(Objects::nonNull)
                         .distinct()
                         .count()
                 > 1) {
-            columns.add(Column.of("PRIORITY", LeaderPriority::of));
+            columns.add(Column.of("PRIORITY", MemberListCommand::priority));
         }
         return columns;
     }
@@ -95,12 +95,16 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
                 .put("reachable", node.isReachable())
                 .put("matchIndex", progress == null ? null : progress.matchIndex())
                 .put("lagEntries", progress == null ? null : progress.lag())
-                .put("leaderPriority", LeaderPriority.of(node));
+                .put("leaderPriority", priority(node));
     }
 
     private static @Nullable String role(NodeView node) {
         return node.status() == null || node.status().getRole().isEmpty()
                 ? null
                 : node.status().getRole();
+    }
+
+    private static @Nullable Integer priority(NodeView node) {
+        return node.status() == null ? null : node.status().getLeaderPriority();
     }
 }

@@ -1,12 +1,9 @@
 package io.raftctl.member;
 
-import static java.util.Objects.requireNonNull;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.diagnosis.LeavingVoter;
-import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -16,9 +13,7 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Step;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +83,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             if (node != null && unheard && changes.view().leader() == null && !changes.isDryRun()) {
                 return announceAndUpdate(changes, node, address, change, moved);
             }
-            changes.print(moved, update(changes, change, changes::attempt));
+            changes.print(moved, changes.attempt(change));
             return 0;
         }
     }
@@ -129,49 +124,10 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         try (AddressAnnouncement update =
                 new AddressAnnouncement(globals(), changes.view(), node, address)) {
             update.announceAddresses();
-            MembersChanged result =
-                    update(changes, change, each -> changes.send(update.client(), each));
+            MembersChanged result = changes.send(update.client(), change);
             changes.print(moved, result);
             update.printRemainingUpdates(result);
             return 0;
-        }
-    }
-
-    /**
-     * An older leader gives no member the address of another. If all members vote and answer, it is
-     * therefore given all their addresses at once. That takes force, since it cannot verify them.
-     */
-    private static MembersChanged update(
-            ChangeRequester changes,
-            ChangeMembers.Builder change,
-            Function<ChangeMembers.Builder, MembersChanged> send) {
-        try {
-            return send.apply(change);
-        } catch (Failure e) {
-            ClusterView view = changes.view();
-            if (e.code() != ErrorCode.REFUSED
-                    || !change.getUpdate().getAnswers()
-                    || view.member(change.getUpdate().getAddress()) == null) {
-                throw e;
-            }
-            ClusterView now = changes.lookAgain();
-            if (!MemberLookup.needsUniqueAddresses(now)
-                    || !now.voters().canCommit()
-                    || !now.members().stream()
-                            .allMatch(node -> node.isVoter() && node.isReachable())) {
-                throw e;
-            }
-            ChangeMembers.Builder all = ChangeMembers.newBuilder()
-                    .setForce(true)
-                    .setIfConfig(requireNonNull(now.configIndex()));
-            for (NodeView member : now.members()) {
-                all.getReconfigureBuilder()
-                        .addVotersBuilder()
-                        .setMember(MemberArguments.exactly(member))
-                        .setAddress(Objects.requireNonNullElse(
-                                MemberLookup.newAddress(now, member), member.address()));
-            }
-            return send.apply(all);
         }
     }
 

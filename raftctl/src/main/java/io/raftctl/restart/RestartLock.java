@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps two rolling restarts of one cluster apart. The holder rewrites a key every second. Whoever
  * sees that key stay the same for {@link #ABANDONED} may take it over.
  *
- * <p>An ordinary lock needs a lease. Old nodes have none, and the first lease raises the feature
- * level, after which an upgrade cannot be undone.
+ * <p>An ordinary lock would not do. Its key vanishes with its holder, but the next run must learn
+ * of a command that has outlived its raftctl.
  */
 final class RestartLock implements AutoCloseable {
     static final String KEY = "/raftctl/restart";

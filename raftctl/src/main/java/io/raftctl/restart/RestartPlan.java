@@ -41,6 +41,7 @@ final class RestartPlan {
 
     static boolean isDown(NodeView node) {
         return !node.isReachable()
+                && !node.isRefused()
                 && node.witness() == null
                 && node.contact().obstacle() != Obstacle.DENIAL;
     }

@@ -208,15 +208,12 @@ final class RollingRestart {
         return !node.isReachable() ? "down" : node.isVoter() ? "follower" : "learner";
     }
 
-    /** Has the caller's role checked and the restart audited. An older node answers INVALID. */
+    /** Has the caller's role checked and the restart audited. */
     private void announce(NodeView node) {
         Request notice = Request.newBuilder()
                 .setRestartNotice(RestartNotice.newBuilder().setNode(node.name()))
                 .build();
-        Outcome outcome = probe.client().call(notice, ByteString.EMPTY);
-        if (outcome.code() != ErrorCode.INVALID) {
-            Failure.check(outcome);
-        }
+        Failure.check(probe.client().call(notice, ByteString.EMPTY));
     }
 
     private void execute(NodeView node, @Nullable RestartLock lock) {

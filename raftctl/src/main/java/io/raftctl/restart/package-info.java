@@ -1,7 +1,7 @@
 /**
  * The command {@code raftctl restart}, which restarts the members one at a time by running the
- * operator's own command. Its first job is to upgrade old nodes, so it relies only on requests that
- * every release serves, and never raises the feature level.
+ * operator's own command. Its first job is to upgrade nodes, so it relies only on requests that the
+ * previous release serves.
  */
 @NullMarked
 package io.raftctl.restart;

@@ -41,7 +41,7 @@ final class AccountCopy {
 
     /** Returns whether the cluster has users, other than those of an unfinished copy. */
     static boolean hasUsers(ClusterClient client) {
-        AccountList present = Store.plain(client).accounts();
+        AccountList present = Store.of(client).accounts();
         return present.getEnabled()
                 || present.getUsersCount() > 0
                         && present.getUsersList().stream()
@@ -50,7 +50,7 @@ final class AccountCopy {
 
     /** Deletes the temporary user of a restore that was killed after it had copied the accounts. */
     void finishEarlierCopy() {
-        if (Store.plain(client).accounts().getUsersList().stream()
+        if (Store.of(client).accounts().getUsersList().stream()
                 .anyMatch(user -> user.getName().equals(TEMPORARY_USER))) {
             deleteTemporaryUser(client);
         }
@@ -87,7 +87,7 @@ final class AccountCopy {
         }
         try (ClusterClient admin = globals.clients().as(login)) {
             try {
-                if (!Store.plain(admin).accounts().getEnabled()) {
+                if (!Store.of(admin).accounts().getEnabled()) {
                     throw new Failure(ErrorCode.FAILED, "authentication is still off")
                             .withNext("run this command again");
                 }
@@ -145,6 +145,6 @@ final class AccountCopy {
     }
 
     private static Outcome send(ClusterClient to, AuthChange.Builder change) {
-        return Store.plain(to).attempt(Request.newBuilder().setAuthChange(change));
+        return Store.of(to).attempt(Request.newBuilder().setAuthChange(change));
     }
 }

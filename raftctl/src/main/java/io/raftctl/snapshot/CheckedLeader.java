@@ -63,10 +63,6 @@ final class CheckedLeader {
         if (name.equals(member) || !checked.add(name)) {
             return false;
         }
-        if (!requireNonNull(leader.status()).hasInstalledIndex()) {
-            Failure old = SnapshotInstall.oldLeader();
-            throw checked.size() == 1 ? old.unchanged() : old;
-        }
         String warning = warning(view);
         if (warning != null) {
             globals.confirmation().ask(warning + " Copy it to " + member + "?");

@@ -25,7 +25,7 @@ record RestoredAccounts(Contents backup, boolean copied, boolean unprotected) {
 
     /** Plans a restore that copies no users, such as that of a prefix. */
     static RestoredAccounts leftOut(Contents backup, ClusterClient client) {
-        boolean unprotected = backup.authentication() && !Protection.isOn(Store.plain(client));
+        boolean unprotected = backup.authentication() && !Protection.isOn(Store.of(client));
         return new RestoredAccounts(backup, false, unprotected);
     }
 

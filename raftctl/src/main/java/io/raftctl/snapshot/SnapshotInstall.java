@@ -60,7 +60,7 @@ final class SnapshotInstall {
         INSTALLED,
         /** It got the entries from the log before the snapshot had arrived. */
         OVERTAKEN,
-        /** It has all entries now, and runs a release that does not say how it got them. */
+        /** It has all entries now, but has restarted or did not say how it got them. */
         CAUGHT_UP
     }
 
@@ -145,12 +145,9 @@ final class SnapshotInstall {
             SnapshotSent sent = demand(leader, 0, progress);
             globals.invocation().changed();
             progress.show(0, 1, "the leader takes a snapshot");
-            while (sent.getBarrier() > 0 && !sent.hasSnapshot()) {
+            while (!sent.hasSnapshot()) {
                 watch(progress, meter, sent.getBarrier());
                 sent = demand(leader, sent.getBarrier(), progress);
-            }
-            if (sent.getBarrier() == 0) {
-                throw oldLeader();
             }
             awaitLoad(progress);
             return new Result(Outcome.INSTALLED, sent.getSnapshot());
@@ -176,13 +173,6 @@ final class SnapshotInstall {
         }
     }
 
-    static Failure oldLeader() {
-        return new Failure(
-                        ErrorCode.FAILED, "the leader runs a release that cannot force an install")
-                .withNext(Step.of("upgrade it, or let an upgraded node lead:")
-                        .command("leader", "transfer", "ID"));
-    }
-
     private TransferMeter meter(ProgressReporter progress) {
         return new TransferMeter(progress, member.name() + " receives a snapshot");
     }
@@ -196,7 +186,7 @@ final class SnapshotInstall {
     }
 
     private SnapshotSent send(SnapshotSend.Builder send) {
-        return Store.plain(probe.client())
+        return Store.of(probe.client())
                 .call(Request.newBuilder().setSnapshotSend(send))
                 .getSnapshotSent();
     }
@@ -269,7 +259,7 @@ final class SnapshotInstall {
         NodeView now = poll();
         Status after = now == null ? null : now.status();
         Status before = member.status();
-        if (before == null || after == null || !after.hasInstalledIndex()) {
+        if (before == null || after == null) {
             return Outcome.CAUGHT_UP;
         }
         if (after.getInstalledIndex() > before.getInstalledIndex()) {

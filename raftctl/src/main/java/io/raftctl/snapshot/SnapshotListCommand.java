@@ -163,7 +163,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
                             probe, each.name(), new TransferDeadline(globals(), timeout, timeout));
-                    SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).tryReach());
+                    SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).reach());
                     List<Row> rows = snapshots.list().stream()
                             .map(info -> new Row(SnapshotRow.of(each.name(), info), earliest))
                             .toList();

@@ -33,10 +33,8 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                         + " and the limit for that memory. A session is the cluster's record of"
                         + " one client's writes. The session ensures that a retried write takes"
                         + " effect only once.",
-                "During an upgrade, the output also shows the feature level, which is the"
-                        + " version of the cluster's data formats. 'max' is the highest level"
-                        + " that all members support.",
-                "Use -o wide to see the cluster id, the feature level and more columns.",
+                "Use -o wide to see the cluster id, the feature level and more columns."
+                        + " The level's 'max' is the highest that all members support.",
                 "Exits with code 0 if any node answers, and with 3 otherwise.");
         SharedOptions.follow(syntax, "--watch")
                 .about("refresh until interrupted")

@@ -51,8 +51,7 @@ final class TraceChart {
         }
         for (Step step : trace.getStepsList()) {
             if (step.getName().equals("round_trip")) {
-                page.heading("The steps of " + step.getNode()
-                        + " are unknown; it may run an older raftd");
+                page.heading("The steps of " + step.getNode() + " are unknown");
             }
         }
         for (String node : trace.getPendingList()) {

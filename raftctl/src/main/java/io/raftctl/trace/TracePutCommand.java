@@ -63,10 +63,6 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
      * taken effect.
      */
     private @Nullable WriteTrace fetch(ClusterClient client, Response written) {
-        if (!written.hasTraced()) {
-            globals().say("The leader runs an older raftd, which keeps no step times");
-            return null;
-        }
         WriteTrace position = written.getTraced();
         WriteTrace trace = null;
         Deadline deadline = Deadline.after(wait);

@@ -5,8 +5,11 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.FakeNode.Behaviour;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.OldestRelease;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Request;
@@ -186,6 +189,8 @@ public final class FakeCluster implements Closeable {
                 .setLeader(leader)
                 .setCommitIndex(120)
                 .setAppliedIndex(120)
+                .setDurableIndex(LAST)
+                .setLeaderPriority(50)
                 .setFirstIndex(1)
                 .setLastIndex(LAST)
                 .setLastTerm(7)
@@ -198,7 +203,7 @@ public final class FakeCluster implements Closeable {
                 .setDigestIndex(100)
                 .setWallTimeMs(System.currentTimeMillis())
                 .setUptimeMs(90_000)
-                .setVersion("0.1.0");
+                .setVersion(OldestRelease.VERSION);
         members.describe(status);
         for (MemberInfo peer : members.all()) {
             if (nodes.stream()
@@ -216,10 +221,17 @@ public final class FakeCluster implements Closeable {
                             .setNode(other.getNode())
                             .setDisk(other.getDisk())
                             .setMatchIndex(last - lag(other.getDisk()))
+                            .setPace(pace(lag(other.getDisk())))
                             .setLastContactMs(20)
                             .setRecentlyActive(true)));
         }
         return status;
+    }
+
+    /** A follower that is far behind has not been timed yet. */
+    private static PeerStatus.Pace.Builder pace(long lag) {
+        PeerStatus.Pace.Builder pace = PeerStatus.Pace.newBuilder().setLimitMs(1000);
+        return lag <= 500 ? pace.setLagMs(0) : pace;
     }
 
     Welcome welcome(FakeNode node) {
@@ -227,7 +239,7 @@ public final class FakeCluster implements Closeable {
                 .setNode(node.id())
                 .setDisk(node.disk())
                 .setAddress(node.address())
-                .setVersion("0.1.0")
+                .setVersion(OldestRelease.VERSION)
                 .setMaxRequestBytes(1 << 20);
         if (!members.has(node.info())) {
             return welcome.build();
@@ -249,9 +261,30 @@ public final class FakeCluster implements Closeable {
 
     Answer answer(FakeNode node, Request request, byte[] body) {
         Behaviour behaviour = behaviours.get(request.getOpCase());
-        return behaviour == null
-                ? Answer.failed(ErrorCode.INVALID, "unexpected " + request.getOpCase())
-                : behaviour.answer(node, request, body);
+        if (behaviour != null) {
+            return behaviour.answer(node, request, body);
+        }
+        return switch (request.getOpCase()) {
+            case ARCHIVE_READ -> logAsArchive(node, request.getArchiveRead());
+            case AUTH_READ, RESTART_NOTICE -> Answer.of(Response.newBuilder());
+            default -> Answer.failed(ErrorCode.INVALID, "unexpected " + request.getOpCase());
+        };
+    }
+
+    /** Answers as a node that has archived nothing. */
+    private Answer logAsArchive(FakeNode node, ArchiveRead read) {
+        Request.Builder request = Request.newBuilder();
+        if (read.hasLog()) {
+            return answer(node, request.setLogRead(read.getLog()).build(), new byte[0]);
+        }
+        request.getLogStatsBuilder();
+        LogStatsResult log =
+                answer(node, request.build(), new byte[0]).response().getLogStats();
+        Response.Builder response = Response.newBuilder();
+        response.getArchiveBuilder()
+                .setFirstIndex(log.getFirstIndex())
+                .setLastIndex(log.getCommitIndex());
+        return Answer.of(response);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.raftctl.dashboard.RecordedStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.MemberInfo;
@@ -12,6 +13,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.testing.ScriptedNode;
 import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -30,7 +32,7 @@ public final class FakeNode extends ScriptedNode {
         }
 
         public static Answer failed(ErrorCode code, String message) {
-            return of(Response.newBuilder().setCode(code.number()).setMessage(message));
+            return of(WireAdvice.response(WireText.advice(message)).setCode(code.number()));
         }
     }
 
@@ -45,7 +47,7 @@ public final class FakeNode extends ScriptedNode {
 
     private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
     private volatile @Nullable String denial;
-    private volatile @Nullable Advice denialParts;
+    private volatile Advice denialParts = Advice.NONE;
     private volatile ErrorCode refusal = ErrorCode.DENIED;
     private final AtomicInteger ignored = new AtomicInteger();
 
@@ -62,13 +64,20 @@ public final class FakeNode extends ScriptedNode {
         filter = change;
     }
 
-    /** Makes the node deny new connections with this message. */
-    public void deny(String message) {
-        deny(message, null);
+    /** Makes the node name this version in the handshake. */
+    public void announce(String version) {
+        rewrite(message -> message instanceof Welcome welcome
+                ? welcome.toBuilder().setVersion(version).build()
+                : message);
     }
 
-    /** Also sends the parts of the message, as a node after 1.3.0 does. */
-    void deny(String message, @Nullable Advice parts) {
+    /** Makes the node deny new connections with this message. */
+    public void deny(String message) {
+        deny(message, WireText.advice(message));
+    }
+
+    /** Sends parts that need not match the message. */
+    void deny(String message, Advice parts) {
         denial = message;
         denialParts = parts;
     }
@@ -76,7 +85,7 @@ public final class FakeNode extends ScriptedNode {
     /** Makes the node refuse new connections, as it does at its limit. */
     public void crowd() {
         refusal = ErrorCode.BUSY;
-        denial = "too many connections: 9 of 9 are in use; next: raftctl doctor";
+        deny("too many connections: 9 of 9 are in use; next: raftctl doctor");
     }
 
     public String id() {
@@ -140,10 +149,7 @@ public final class FakeNode extends ScriptedNode {
         if (denial != null) {
             Refused.Builder refused =
                     Refused.newBuilder().setCode(refusal.number()).setMessage(denial);
-            exchange.refuse(
-                    denialParts == null
-                            ? refused
-                            : refused.setAdvice(WireAdvice.encode(denialParts)));
+            exchange.refuse(refused.setAdvice(WireAdvice.encode(denialParts)));
         } else {
             exchange.welcome((Welcome) filter.apply(cluster.welcome(this)));
         }
@@ -152,6 +158,9 @@ public final class FakeNode extends ScriptedNode {
     @Override
     protected void handle(Request request, byte[] body, Exchange exchange) throws IOException {
         Answer answer = cluster.answer(this, request, body);
+        if (answer.response.hasStatus()) {
+            answer.response.setStatus(RecordedStatus.complete(answer.response.getStatus()));
+        }
         exchange.answer(
                 ((Response) filter.apply(answer.response.build())).toBuilder(), answer.body);
     }

@@ -17,11 +17,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The words of a node's message decide nothing. Each test changes them in a way that would mislead
- * a parser. An older node sends only those words, and raftctl must still understand it.
+ * a parser.
  */
 class RewordingTest {
     private static final Advice ADVICE = Advice.of(
@@ -45,11 +44,10 @@ class RewordingTest {
                 .containsExactly("next [\"member\",\"remove\",\"n2\"]", "note []");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void refusedRequestHasItsStepsAndItsEffect(boolean older) {
+    @Test
+    void refusedRequestHasItsStepsAndItsEffect() {
         Response.Builder refusal = WireAdvice.response(ADVICE).setCode(ErrorCode.REFUSED.number());
-        Answer answer = Answer.of(older ? refusal.clearAdvice() : refusal.setMessage(MISLEADING));
+        Answer answer = Answer.of(refusal.setMessage(MISLEADING));
         cluster.on(Request.OpCase.PUT, (node, request, body) -> answer);
 
         JsonObject error = errorOf("kv", "put", "k", "v");
@@ -59,12 +57,10 @@ class RewordingTest {
         assertSteps(error);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void refusedConnectionHasItsSteps(boolean older) {
+    @Test
+    void refusedConnectionHasItsSteps() {
         for (int number = 1; number <= 3; number++) {
-            cluster.node(number)
-                    .deny(older ? ADVICE.toString() : MISLEADING, older ? null : ADVICE);
+            cluster.node(number).deny(MISLEADING, ADVICE);
         }
         assertSteps(errorOf("kv", "get", "k"));
         assertSteps(errorOf("status"));
@@ -78,7 +74,7 @@ class RewordingTest {
         assertThat(errorOf("kv", "put", "k", "v").getAsJsonArray("steps")).isEmpty();
     }
 
-    /** A node of an older release sends no kind. */
+    /** An old recording has no kind, which the fake adds as a replay does. */
     @ParameterizedTest
     @CsvSource({
         "OTHER, no route to TLS-gateway, true, false",

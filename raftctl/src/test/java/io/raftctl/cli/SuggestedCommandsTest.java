@@ -40,7 +40,7 @@ class SuggestedCommandsTest {
     @ValueSource(
             strings = {
                 "status",
-                "log tail",
+                "log show",
                 "kv get -- --help",
                 "kv get 'raftctl status'",
                 "trace put KEY VALUE"

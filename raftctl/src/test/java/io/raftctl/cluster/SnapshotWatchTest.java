@@ -9,27 +9,24 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 import java.util.UUID;
 import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class SnapshotWatchTest {
-    @ParameterizedTest
-    @CsvSource({"1.1.0, 30", "1.2.0, 8"})
-    void unreportedWorkIsOneLongPassOnlyOnAnOlderNode(String version, long advances) {
+    @Test
+    void unreportedWorkCountsOnlyForAFewPasses() {
         SnapshotWatch watch = new SnapshotWatch();
 
         assertThat(LongStream.rangeClosed(0, 30)
-                        .filter(bytes -> watch.hasAdvanced(node(version, bytes)))
+                        .filter(bytes -> watch.hasAdvanced(node(bytes)))
                         .count())
-                .isEqualTo(advances);
+                .isEqualTo(8);
     }
 
-    private static NodeView node(String version, long writtenBytes) {
+    private static NodeView node(long writtenBytes) {
         Status status = Status.newBuilder()
                 .setNode("n1")
                 .setDisk(Uuids.bytes(new UUID(0, 1)))
                 .setAddress("n1:7001")
-                .setVersion(version)
                 .setSnapshotWrittenBytes(writtenBytes)
                 .build();
         return ClusterView.ofNode(Sighting.answered(status.getAddress(), status, 0), 0)

@@ -18,6 +18,7 @@ import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -73,7 +74,7 @@ class RecordingTest {
                 1_700_000_000_000L + 40 * number,
                 List.of(
                         Sighting.answered("127.0.0.1:1", status, -number),
-                        Sighting.failed("127.0.0.1:2", "connection \"refused\"")),
+                        Sighting.of("127.0.0.1:2", Advice.of("connection \"refused\""))),
                 List.of(new NodeEvent(number, "n1", number, "leader_elected", 3, fields)),
                 logs,
                 readError == null ? 100 + number : null,

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests how overlapping rounds of status requests make one picture. */
 class StatusBoardTest {
-    private static final Sighting SILENT = Sighting.failed("b", "no answer in time");
+    private static final Sighting SILENT = Sighting.of("b", Advice.of("no answer in time"));
 
     private final StatusBoard board = new StatusBoard();
 

@@ -70,7 +70,7 @@ class BundleContentTest {
     }
 
     @Test
-    void listsWhatOlderNodesCannotSupply(@TempDir Path dir) {
+    void listsWhatNodesCannotSupply(@TempDir Path dir) {
         try (FakeCluster cluster = new FakeCluster()) {
             cluster.on(
                     Request.OpCase.DIAGNOSE,
@@ -79,7 +79,7 @@ class BundleContentTest {
             Cli.Result result =
                     cluster.cli().run("debug", "bundle", dir + "/b.tar.gz", "--timeout=20s");
             assertThat(result.out()).endsWith("from n1, n2 and n3\n");
-            assertThat(result.err()).contains("threads and JVM of n2: its version of raftd cannot");
+            assertThat(result.err()).contains("threads and JVM of n2: not supported");
         }
     }
 

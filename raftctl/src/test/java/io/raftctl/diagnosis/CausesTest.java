@@ -2,11 +2,13 @@ package io.raftctl.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.dashboard.RecordedStatus;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
@@ -96,8 +98,9 @@ class CausesTest {
         }
         List<Sighting> sightings = nodes.stream()
                 .map(node -> node.getNode().compareTo("n" + answering) <= 0
-                        ? Sighting.answered(node.getAddress(), node.build(), 0)
-                        : Sighting.failed(node.getAddress(), absence))
+                        ? Sighting.answered(
+                                node.getAddress(), RecordedStatus.complete(node.build()), 0)
+                        : Sighting.of(node.getAddress(), Advice.of(absence)))
                 .toList();
         return ClusterView.of(sightings, ClusterView.LAG_BY_TIME);
     }

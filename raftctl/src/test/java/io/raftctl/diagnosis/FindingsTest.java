@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeSettings;
+import io.raftctl.dashboard.RecordedStatus;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
 import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
@@ -38,7 +40,8 @@ class FindingsTest {
     private static ClusterView view(Status.Builder... nodes) {
         return ClusterView.of(
                 Stream.of(nodes)
-                        .map(node -> Sighting.answered(node.getAddress(), node.build(), 0))
+                        .map(node -> Sighting.answered(
+                                node.getAddress(), RecordedStatus.complete(node.build()), 0))
                         .toList(),
                 ClusterView.LAG_BY_TIME);
     }
@@ -128,8 +131,8 @@ class FindingsTest {
     @CsvSource({"connection refused, start the nodes", "no answer within 2 s, check the VPN"})
     void networkIsNotSuspectedIfEveryNodeRefusesTheConnection(String error, String advice) {
         List<Sighting> failed = List.of(
-                Sighting.failed(n1.getAddress(), "connection refused"),
-                Sighting.failed(n2.getAddress(), error));
+                Sighting.of(n1.getAddress(), Advice.of("connection refused")),
+                Sighting.of(n2.getAddress(), Advice.of(error)));
         Cause cause = new Findings(ClusterView.of(failed, ClusterView.LAG_BY_TIME))
                 .causes()
                 .get(0);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.events.CollectedEvents;
@@ -14,10 +15,12 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.client.view.Verdict;
+import io.raftd.protocol.OldestRelease;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,7 +106,7 @@ final class FactsFixture {
                 .setForceP99Us(1500)
                 .setStateDigest(0xfeed)
                 .setDigestIndex(256)
-                .setVersion("0.1.0");
+                .setVersion(OldestRelease.VERSION);
         ids.forEach(voter -> status.addVoters(member(voter)));
         if (id.equals("n1")) {
             ids.stream()
@@ -168,7 +171,7 @@ final class FactsFixture {
     /** Makes the node unreachable in both polls. */
     FactsFixture silent(String id) {
         String address = member(id).getAddress();
-        polls.forEach(poll -> poll.put(id, Sighting.failed(address, "connection refused")));
+        polls.forEach(poll -> poll.put(id, Sighting.of(address, Advice.of("connection refused"))));
         return this;
     }
 
@@ -233,7 +236,13 @@ final class FactsFixture {
     ClusterFacts facts() {
         List<TimedView> all = new ArrayList<>();
         for (Map<String, Sighting> sightings : polls) {
-            ClusterView view = ClusterView.of(List.copyOf(sightings.values()), maxLag);
+            ClusterView view = ClusterView.of(
+                    sightings.values().stream()
+                            .map(each -> each.status() == null
+                                    ? each
+                                    : each.withStatus(RecordedStatus.complete(each.status())))
+                            .toList(),
+                    maxLag);
             boolean last = all.size() == polls.size() - 1;
             all.add(new TimedView(
                     1_000L * all.size(),

@@ -30,12 +30,6 @@ class SettingChecksTest {
     }
 
     @Test
-    void olderNodeIsNotCompared() {
-        assertThat(tuned().node("n3", status -> status.clearSharedSettings()).codes())
-                .isEmpty();
-    }
-
-    @Test
     void nodeWithDefaultTimersConflictsWithATunedCluster() {
         FactsFixture fixture = tuned().node("n3", status -> FakeSettings.timers(status, 100, 1000));
         Finding finding = fixture.finding(FindingCode.TIMERS_CONFLICT);

@@ -50,14 +50,14 @@ class HabitsIT {
                                     .count()
                             > 10);
         }
-        assertThat(out("log tail --no-headers")).hasLineCount(10);
+        assertThat(out("log show --last 10 --no-headers")).hasLineCount(10);
 
         Cli terminal = new Cli().with("RAFTCTL_STDOUT_TTY", "1").with("COLUMNS", "120");
         daemons.environment().forEach(terminal::with);
         assertThat(terminal.run("log", "show").out())
                 .contains("put key")
                 .containsPattern("\\d+ renewals and expiry checks");
-        assertThat(terminal.run("log", "tail").out()).contains("put key");
+        assertThat(terminal.run("log", "show", "--last", "10").out()).contains("put key");
         assertThat(out("events n2 --type config_changed -n 1 --no-headers"))
                 .hasLineCount(1)
                 .contains(" n2 ", "feature level raised to");

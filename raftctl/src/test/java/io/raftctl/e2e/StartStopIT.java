@@ -123,7 +123,7 @@ class StartStopIT extends ScriptedNode {
     void storedProcessIdsAreNeverSignalled() {
         succeed(start);
         String forge = "echo $$ | tee pid n1/lock >n1/.raftd; ";
-        // Without its note, the node looks like one of an earlier release.
+        // This also overwrites the node's note in its lock.
         assertThat(succeed(forge + start).out())
                 .contains("already runs as process " + nodes().get(0));
         assertThat(succeed(forge + STOP).out()).startsWith("stopped");

@@ -138,21 +138,13 @@ class TidyTest {
                 .containsExactly("Advice.java");
     }
 
-    /** The four records do so only in the constructors that 1.3.0 has released. */
     @Test
-    void onlyMessagesOfOlderReleasesAreTakenApart() {
+    void onlyStoredMessagesAreTakenApart() {
         assertThat(SOURCES.main())
                 .filteredOn(source -> source.lines().stream()
-                        .anyMatch(line -> line.matches(".*WireText(\\.|::)(?!quoted)\\w.*")))
+                        .anyMatch(line -> line.matches(".*WireText(\\.|::)\\w.*")))
                 .extracting(source -> source.path().getFileName().toString().replace(".java", ""))
-                .containsExactlyInAnyOrder(
-                        "WireAdvice",
-                        "RecordingCodec",
-                        "EventText",
-                        "Outcome",
-                        "Sighting",
-                        "NodeView",
-                        "BrokenLink");
+                .containsExactlyInAnyOrder("RecordedStatus", "RecordingCodec", "EventText");
     }
 
     @Test

@@ -27,7 +27,7 @@ class MemberMessagesCommandTest {
             .on(Request.OpCase.MESSAGES_READ, (node, request, body) -> {
                 MessagesPage.Builder page = pages.get(node.id());
                 return page == null
-                        ? Answer.failed(ErrorCode.INVALID, "unknown request")
+                        ? Answer.failed(ErrorCode.FAILED, "out of memory")
                         : Answer.of(Response.newBuilder().setMessages(page));
             });
 
@@ -64,7 +64,7 @@ class MemberMessagesCommandTest {
                 2023-11-15T12:00:04.000Z n1 INFO  Part: third
                 2023-11-15T12:00:00.000Z n1 WARN  Part: after the clock was set back
                 """);
-        assertThat(result.err()).contains("the messages of n3 are missing: its version");
+        assertThat(result.err()).contains("the messages of n3 are missing: out of memory");
         assertThat(result.exit()).isZero();
     }
 
@@ -129,8 +129,8 @@ class MemberMessagesCommandTest {
     @Test
     void failsIfNoAskedNodeCanAnswer() {
         Cli.Result result = run("n3");
-        assertThat(result.exit()).isOne();
-        assertThat(result.err()).contains("its version of raftd cannot", "raftctl events");
+        assertThat(result.exit()).isEqualTo(3);
+        assertThat(result.err()).contains("out of memory", "raftctl doctor");
         assertThat(run("n9").exit()).isEqualTo(7);
     }
 }

@@ -13,7 +13,7 @@ import io.raftd.protocol.wire.SettingInfo.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code member settings} on a cluster whose node n3 is of release 1.3.0. */
+/** Tests {@code member settings} on a cluster whose node n3 has other settings. */
 class MemberSettingsCommandTest {
     private final FakeCluster cluster = new FakeCluster()
             .on(
@@ -24,9 +24,9 @@ class MemberSettingsCommandTest {
     private static Diagnostics.Builder settings(String id) {
         Diagnostics.Builder report = Diagnostics.newBuilder();
         if (id.equals("n3")) {
-            return report.addSettings("id = n3")
-                    .addSettings("heartbeat = 100ms (default)")
-                    .addSettings("keep-log = 1d");
+            return report.addEffective(setting("id", id).setSource(Source.FLAG))
+                    .addEffective(setting("heartbeat", "100ms"))
+                    .addEffective(setting("keep-log", "24h").setSource(Source.FILE));
         }
         return report.addEffective(setting("id", id).setSource(Source.FLAG))
                 .addEffective(setting("heartbeat", "3s")
@@ -60,12 +60,12 @@ class MemberSettingsCommandTest {
 
                 These may differ:
                 SETTING  n1         n2         n3
-                id       n1 (flag)  n2 (flag)  n3 (set)
+                id       n1 (flag)  n2 (flag)  n3 (flag)
 
                 These are the same:
-                SETTING   FROM          VALUE
-                insecure  default       false
-                keep-log  default, set  24h
+                SETTING   FROM           VALUE
+                insecure  default        false
+                keep-log  default, file  24h
                 """);
     }
 
@@ -84,6 +84,6 @@ class MemberSettingsCommandTest {
                         "{\"name\":\"heartbeat\",\"agreement\":\"should\",\"differs\":true,",
                         "{\"node\":\"n1\",\"value\":\"3s\",\"source\":\"file\","
                                 + "\"place\":\"/etc/raftd.toml:4\"}",
-                        "{\"node\":\"n3\",\"value\":\"n3\",\"source\":null,\"place\":null}");
+                        "{\"node\":\"n3\",\"value\":\"n3\",\"source\":\"flag\",\"place\":null}");
     }
 }

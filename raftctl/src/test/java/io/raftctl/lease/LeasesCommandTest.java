@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 class LeasesCommandTest {
     private final FakeCluster cluster = new FakeCluster();
     private final NavigableMap<Long, LeaseList.Entry> leases = new ConcurrentSkipListMap<>();
-    private volatile boolean pages = true;
 
     @BeforeEach
     void start() {
@@ -56,7 +55,7 @@ class LeasesCommandTest {
         }
         LeaseOp.Read read = op.getRead();
         Long id = read.getId() == 0
-                ? leases.higherKey(pages ? read.getAfterId() : 0)
+                ? leases.higherKey(read.getAfterId())
                 : leases.floorKey(read.getId());
         LeaseList.Builder page = LeaseList.newBuilder();
         if (id != null && (read.getId() == 0 || id == read.getId())) {
@@ -82,12 +81,6 @@ class LeasesCommandTest {
         assertThat(cluster.cli().run("leases", "B2").out()).endsWith("KEY\ndb/1\ndb/2\ndb/3\n");
         assertThat(cluster.cli().run("leases", "b3").exit()).isEqualTo(7);
         assertThat(cluster.cli().run("leases", "revoke", "xyz").exit()).isEqualTo(2);
-    }
-
-    @Test
-    void stopsIfAnOlderNodeRepeatsItsFirstPage() {
-        pages = false;
-        assertThat(cluster.cli().run("leases").err()).contains("upgrade raftd");
     }
 
     @Test

@@ -63,9 +63,8 @@ class LogSearchTest {
     }
 
     @Test
-    void aNodeThatFailsIsPassedOverAndOneWithoutAnArchiveServes() {
+    void aNodeThatFailsIsPassedOver() {
         logs.begins("n1", 22).damaged.add("n2");
-        logs.withoutArchive.add("n3");
         assertThat(indexes(show("--since 15m --prefix key-11"))).containsExactly(12);
     }
 

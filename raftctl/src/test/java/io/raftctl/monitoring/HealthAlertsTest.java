@@ -3,6 +3,7 @@ package io.raftctl.monitoring;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
@@ -17,6 +18,7 @@ import io.raftd.node.Checkpoint;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,7 +117,10 @@ class HealthAlertsTest {
                 one(
                         "RaftdSeveralClusters",
                         n -> n.follower.setCluster(Uuids.bytes(new UUID(9, 9))));
-            case LOW_DISK -> one("RaftdDiskFillsUp", n -> n.follower.setLogBytes(1L << 60));
+            case LOW_DISK ->
+                one(
+                        "RaftdDiskFillsUp",
+                        n -> n.follower.getDiskUsageBuilder().setNeededBytes(1L << 60));
             case CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE ->
                 alarm("RaftdCertificateOrBackup", reason.name());
             case HISTORY_SHORT ->
@@ -324,8 +329,9 @@ class HealthAlertsTest {
         ClusterView view() {
             List<Sighting> sightings = all.stream()
                     .map(node -> isUp(node)
-                            ? Sighting.answered(node.getAddress(), node.build(), 0)
-                            : Sighting.failed(node.getAddress(), "connection refused"))
+                            ? Sighting.answered(
+                                    node.getAddress(), RecordedStatus.complete(node.build()), 0)
+                            : Sighting.of(node.getAddress(), Advice.of("connection refused")))
                     .toList();
             return ClusterView.of(sightings, 10_000);
         }

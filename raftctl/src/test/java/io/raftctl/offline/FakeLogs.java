@@ -16,11 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Makes the nodes of a fake cluster serve one log, of which each may lack the beginning. They list
- * no clock runs, like the nodes of release 1.0.0.
+ * no clock runs.
  */
 public final class FakeLogs {
-    /** The nodes that have no archive, like those of the first releases. */
-    public final Set<String> withoutArchive = ConcurrentHashMap.newKeySet();
 
     /** The nodes that fail to read any entry. */
     public final Set<String> damaged = ConcurrentHashMap.newKeySet();
@@ -73,9 +71,6 @@ public final class FakeLogs {
     }
 
     private Answer archive(FakeNode node, Request request, byte[] body) {
-        if (withoutArchive.contains(node.id())) {
-            return Answer.failed(ErrorCode.INVALID, "unknown request");
-        }
         if (request.getArchiveRead().hasLog()) {
             return read(node, request.getArchiveRead().getLog());
         }

@@ -172,7 +172,6 @@ class RestartCommandTest {
     }
 
     private static NodeView node(String id, String address) {
-        return new NodeView(
-                id, address, null, NodeView.Membership.VOTER, null, null, null, null, null);
+        return NodeView.of(id, address, null, NodeView.Membership.VOTER, null);
     }
 }

@@ -17,16 +17,8 @@ class ShellPromptTest {
     @Test
     void escapesIdOfLeader() {
         String id = "n1\033[2J%N\n";
-        NodeView node = new NodeView(
-                id,
-                "127.0.0.1:7001",
-                null,
-                NodeView.Membership.VOTER,
-                Status.getDefaultInstance(),
-                null,
-                null,
-                null,
-                null);
+        NodeView node = NodeView.of(
+                id, "127.0.0.1:7001", null, NodeView.Membership.VOTER, Status.getDefaultInstance());
         ClusterView view = new ClusterView(
                 null,
                 List.of(),

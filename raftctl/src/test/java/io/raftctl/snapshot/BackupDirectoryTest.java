@@ -99,7 +99,7 @@ class BackupDirectoryTest {
     }
 
     @Test
-    void olderNodesNeedNotRecordTheBackup() {
+    void backupSucceedsThoughNoNodeRecordsIt() {
         cluster.on(
                 Request.OpCase.BACKUP_MADE,
                 (node, request, body) ->

@@ -122,13 +122,6 @@ class SickNodeBackupTest {
     }
 
     @Test
-    void anOlderNodeThatStaysBusyIsGivenUpAtLast() {
-        n2Reports(Status.Builder::clearSnapshotWrittenBytes);
-        n2AnswersTakeWith(BUSY);
-        assertThat(save("~ --stall-timeout 50ms --node n2").err()).contains("no progress");
-    }
-
-    @Test
     void aDownloadWaitsBehindOtherWorkOfTheNodeAndShowsIt() {
         AtomicLong reads = new AtomicLong();
         n2Reports(status -> status.setSnapshotWrittenBytes(reads.get())

@@ -91,7 +91,7 @@ class SnapshotInstallCommandTest {
                         "checksum");
         assertThat(json.get("changed").getAsBoolean()).isTrue();
         assertThat(json.get("index").getAsLong()).isEqualTo(150);
-        assertThat(json.get("installed").isJsonNull()).as("n3 does not say").isTrue();
+        assertThat(json.get("installed").getAsBoolean()).isFalse();
         assertThat(asked).containsExactly("n3", "n3");
     }
 
@@ -137,15 +137,6 @@ class SnapshotInstallCommandTest {
         Result result = cluster.cli().run("snapshot", "install", "n3", "--stall-timeout", "500ms");
 
         assertThat(result.exit()).as(result.err()).isEqualTo(5);
-    }
-
-    @Test
-    void leaderOfAnOlderReleaseIsNotForced() {
-        Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
-
-        assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("the leader runs a release that cannot force");
-        assertThat(asked).isEmpty();
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.GoldenTranscript;
 import io.raftctl.offline.SampleLog;
 import io.raftctl.offline.SampleSnapshot;
-import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotSent;
@@ -122,13 +121,7 @@ class SnapshotTranscriptTest {
                 "snapshot list ~/none/",
                 "snapshot restore ~/backups --yes",
                 "snapshot restore ~/backups/a.snap --prefix= --yes");
-        transcript.comment("the nodes are too old");
-        cluster.on(
-                OpCase.LOG_STATS,
-                (node, request, body) -> Answer.of(Response.newBuilder()
-                        .setLogStats(LogStatsResult.newBuilder().setCommitIndex(120))));
-        run(cli(), "snapshot save ~/b.snap --before 100 --node n2");
-        transcript.comment("they reach from index 50 to 120");
+        transcript.comment("the nodes reach from index 50 to 120");
         cluster.on(OpCase.ARCHIVE_READ, (node, request, body) -> {
             Response.Builder reach = Response.newBuilder();
             reach.getArchiveBuilder()

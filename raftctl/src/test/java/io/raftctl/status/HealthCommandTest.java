@@ -7,6 +7,7 @@ import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.DiskUsage;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
@@ -216,7 +217,10 @@ class HealthCommandTest {
 
     @Test
     void lowDiskDegradesHealthButDoesNotBlockWait() {
-        change("n1", status -> status.setDiskFreeBytes(0));
+        change(
+                "n1",
+                status -> status.setDiskFreeBytes(0)
+                        .setDiskUsage(DiskUsage.newBuilder().setNeededBytes(512 << 20)));
         Result result = cluster.cli().run("health", "-o", "json");
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.out()).contains("low_disk", "n1 has 0 B of disk left; it needs 512 MiB");
@@ -225,9 +229,9 @@ class HealthCommandTest {
     }
 
     @Test
-    void findsAHungDiskWithALeaderThatDoesNotMeasureThePace() {
+    void findsAHungDiskByThePace() {
         change("n1", status -> {
-            status.getPeersBuilder(1).setMatchIndex(100);
+            status.getPeersBuilder(1).setMatchIndex(100).getPaceBuilder().setStalledMs(2000);
             return status;
         });
         Result health = cluster.cli().run("health");

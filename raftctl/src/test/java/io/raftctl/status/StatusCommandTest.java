@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the table and JSON output of {@code raftctl status} against a fake cluster. */
@@ -112,13 +113,13 @@ class StatusCommandTest {
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
                         .setStatus(node.status()
-                                .setVersion(node.id().equals("n3") ? "1.0.0" : "0.1.0")
+                                .setVersion(node.id().equals("n3") ? "2.0.0" : "1.4.0")
                                 .addJoiners(joiner("n4", "the disk of n4.."))
                                 .addJoiners(joiner("n2", "a new disk of n2"))
                                 .addJoiners(
                                         joiner("n3", "").setDisk(cluster.node(3).disk())))));
         assertThat(cluster.cli().run("status").out())
-                .contains("\nversions differ: 0.1.0 on n1 and n2; 1.0.0 on n3\n")
+                .contains("\nversions differ: 1.4.0 on n1 and n2; 2.0.0 on n3\n")
                 .endsWith("""
 
     n2 at n2.example:7001 waits to join
@@ -223,21 +224,6 @@ class StatusCommandTest {
     }
 
     @Test
-    void advisesAnUpgradeOnlyForAWitnessThatCannotRelay() {
-        Status.Builder follower = cluster.node(2).status().clearLeaderPriority();
-        cluster.on(
-                OpCase.STATUS,
-                (node, request, body) -> Answer.of(Response.newBuilder().setStatus(follower)));
-        cluster.node(1).close();
-        cluster.node(3).close();
-        assertThat(cluster.cli().run("status").out()).contains("upgrade n2");
-        follower.setLeaderPriority(50);
-        assertThat(cluster.cli().run("status").out())
-                .contains("from here and from n2")
-                .doesNotContain("upgrade");
-    }
-
-    @Test
     void agreesWithHealthAboutALeaderThatServesNoReads() {
         cluster.on(
                 OpCase.BARRIER, (node, request, body) -> Answer.failed(ErrorCode.FAILED, "stuck"));
@@ -339,6 +325,37 @@ class StatusCommandTest {
             levels.accept(status);
             return Answer.of(Response.newBuilder().setStatus(status));
         });
+    }
+
+    @Test
+    void suspectsTheNetworkIfAWitnessReachesTheMember() {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) ->
+                        Answer.of(Response.newBuilder().setStatus(node.status().clearProblems())));
+        cluster.node(1).close();
+        cluster.node(3).close();
+        assertThat(cluster.cli().run("status").out()).contains("from here and from n2");
+    }
+
+    @Test
+    void showsAMemberOfAnOlderReleaseAsRefused() {
+        cluster.node(3).announce("1.3.0");
+        assertThat(cluster.cli().run("status").out())
+                .containsPattern("n3 .* refused")
+                .contains("n3 runs raftd 1.3, and this release needs 1.4.0 or newer")
+                .contains("upgrade all nodes to 1.4.0 first");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"status, 3", "member list, 3", "kv get a, 6", "kv put a 1, 6"})
+    void refusesAClusterOfAnOlderRelease(String command, int exit) {
+        for (int i = 1; i <= 3; i++) {
+            cluster.node(i).announce("1.3.0");
+        }
+        Result result = cluster.cli().run(command.split(" "));
+        assertThat(result.exit()).as(result.toString()).isEqualTo(exit);
+        assertThat(result.err()).contains("runs raftd 1.3", "upgrade all nodes to 1.4.0 first");
     }
 
     @Test

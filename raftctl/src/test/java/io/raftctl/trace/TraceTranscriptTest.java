@@ -29,12 +29,8 @@ class TraceTranscriptTest {
     void outputMatchesTheTranscript() {
         Response.Builder written =
                 Response.newBuilder().setWritten(Written.newBuilder().setRevision(42));
-        answer(Request.OpCase.PUT, written);
-        GoldenTranscript transcript = new GoldenTranscript()
-                .comment("The leader runs an older version.")
-                .run(cluster.cli(), "trace", "put", "k", "v")
-                .run(cluster.cli(), "trace", "put", "k", "v", "-o", "json");
-        answer(Request.OpCase.PUT, written.clone().setTraced(trace));
+        GoldenTranscript transcript = new GoldenTranscript();
+        answer(Request.OpCase.PUT, written.setTraced(trace));
         answer(
                 Request.OpCase.TRACE_READ,
                 Response.newBuilder()
@@ -43,6 +39,7 @@ class TraceTranscriptTest {
         transcript
                 .comment("The leader no longer has the times.")
                 .run(cluster.cli(), "trace", "put", "k", "v")
+                .run(cluster.cli(), "trace", "put", "k", "v", "-o", "json")
                 .run(cluster.cli(), "trace", "show", "121");
         step("n1", "queue", 0, 100).setCritical(true);
         step("n1", "fsync", 100, 2000);
@@ -54,8 +51,7 @@ class TraceTranscriptTest {
         trace.setTotalUs(200_150).setBatchEntries(3).addPending("n4");
         answer(Request.OpCase.TRACE_READ, Response.newBuilder().setTrace(trace));
         transcript
-                .comment(
-                        "n2 runs an older version, n3 has a slow disk, and the learner n4 is down.")
+                .comment("n2 sent no times, n3 has a slow disk, and the learner n4 is down.")
                 .run(cluster.cli(), "trace", "put", "k", "v", "--wait", "30ms")
                 .run(cluster.cli(), "trace", "show", "-o", "json")
                 .comment("Mistakes.")

@@ -115,11 +115,6 @@ record DirectoryHolder(
                         && !Files.isSameFile(owner.directoryOf(open), lock.resolveSibling(".")));
     }
 
-    /** Returns whether the holder's release checks its files before {@code raftd stop} ends it. */
-    boolean canObject() {
-        return state != null && !state.directory().isEmpty();
-    }
-
     @Nullable
     NodeCommandLine commandLine() {
         return process == null ? null : NodeCommandLine.of(process);

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -97,31 +96,13 @@ public final class MarkerFile {
         if (!small || lines.size() > 1) {
             return "holds something else, which would be lost";
         }
-        Optional<LocalProcess> writer =
-                writer(lines, Files.getLastModifiedTime(path).toInstant());
-        Optional<LocalProcess> owner = FileLocks.owner(path).or(() -> writer);
+        Optional<LocalProcess> owner = FileLocks.owner(path);
         if (owner.isPresent() || readable && FileLocks.isLocked(path)) {
             return "belongs to " + owner.map(String::valueOf).orElse("a process")
                     + ", which still runs";
         }
         Files.deleteIfExists(path.toRealPath());
         return null;
-    }
-
-    /**
-     * Returns the other node that a pid file names, because releases before 1.2.0 take no lock. A
-     * process that is younger than the file has only inherited the id.
-     */
-    private static Optional<LocalProcess> writer(List<String> lines, Instant written) {
-        return lines.stream()
-                .filter(line -> line.matches("\\d{1,9}"))
-                .flatMap(line -> ProcessHandle.of(Long.parseLong(line)).stream())
-                .filter(named -> !named.equals(ProcessHandle.current()))
-                .filter(named ->
-                        named.info().startInstant().filter(written::isAfter).isPresent())
-                .map(LocalProcess::new)
-                .filter(LocalProcess::isNode)
-                .findFirst();
     }
 
     private ExitException failed(String action, IOException e) {

@@ -12,15 +12,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node notes in its directory's lock for the other verbs of {@code raftd}. Releases before
- * 1.2.0 note nothing.
+ * What a node notes in its directory's lock for the other verbs of {@code raftd}.
  *
  * @param node the node's id and addresses
- * @param directory stands for the path at which the node has opened its directory; empty in 1.2.0
+ * @param directory stands for the path at which the node has opened its directory
  * @param objections how often a stop has found that the directory lacks data
  * @param loss what the last of those stops has found
- * @param reload the result of the last reload; null up to 1.2.0
- * @param protection the protective settings that are in effect; null up to 1.4.0
+ * @param reload the result of the last reload
+ * @param protection the protective settings that are in effect; null in 1.4.0
  */
 public record RunState(
         Phase phase,
@@ -28,11 +27,11 @@ public record RunState(
         String directory,
         int objections,
         String loss,
-        @Nullable Reload reload,
+        Reload reload,
         @Nullable Protection protection) {
     private static final Pattern NOTE =
-            Pattern.compile("(STARTING|READY|STOPPING) +(.+)(?:\n(\\S+) (\\d{1,9}) (.*)"
-                    + "(?:\n(\\d{1,9}) (reloaded|failed) (.*)(?:\nprotection (.*)\n)?)?)?");
+            Pattern.compile("(STARTING|READY|STOPPING) +(.+)\n(\\S+) (\\d{1,9}) (.*)"
+                    + "\n(\\d{1,9}) (reloaded|failed) (.*)(?:\nprotection (.*)\n)?");
 
     /** Stands for a line break within the one line that a result has in the lock. */
     private static final String BREAK = "\t";
@@ -77,21 +76,17 @@ public record RunState(
             return null;
         }
         Phase phase = Phase.valueOf(parts.group(1));
-        return parts.group(3) == null
-                ? new RunState(phase, parts.group(2), "", 0, "", null, null)
-                : new RunState(
-                        phase,
-                        parts.group(2),
-                        parts.group(3),
-                        Integer.parseInt(parts.group(4)),
-                        parts.group(5),
-                        parts.group(6) == null
-                                ? null
-                                : new Reload(
-                                        Integer.parseInt(parts.group(6)),
-                                        parts.group(7).equals("failed"),
-                                        parts.group(8).replace(BREAK, "\n")),
-                        parts.group(9) == null ? null : Protection.parse(parts.group(9)));
+        return new RunState(
+                phase,
+                parts.group(2),
+                parts.group(3),
+                Integer.parseInt(parts.group(4)),
+                parts.group(5),
+                new Reload(
+                        Integer.parseInt(parts.group(6)),
+                        parts.group(7).equals("failed"),
+                        parts.group(8).replace(BREAK, "\n")),
+                parts.group(9) == null ? null : Protection.parse(parts.group(9)));
     }
 
     /** Returns the state in a later phase. A phase that has passed changes nothing. */
@@ -106,7 +101,7 @@ public record RunState(
     }
 
     public RunState reloaded(boolean failed, String text) {
-        Reload next = new Reload(reload == null ? 1 : reload.count + 1, failed, text);
+        Reload next = new Reload(reload.count + 1, failed, text);
         return new RunState(phase, node, directory, objections, loss, next, protection);
     }
 
@@ -138,10 +133,8 @@ public record RunState(
     /** Returns four lines. The length of the first is the same in each phase. */
     public String note() {
         return "%-8s %s".formatted(phase, node) + "\n" + directory + " " + objections + " " + loss
-                + (reload == null
-                        ? ""
-                        : "\n" + reload.count + (reload.failed ? " failed " : " reloaded ")
-                                + reload.text.replace("\n", BREAK))
+                + "\n" + reload.count + (reload.failed ? " failed " : " reloaded ")
+                + reload.text.replace("\n", BREAK)
                 + (protection == null ? "" : "\nprotection " + protection.line());
     }
 }

@@ -53,10 +53,10 @@ public final class StopCommand {
 
     private String stop(DirectoryHolder holder) throws IOException {
         Path data = holder.data();
-        if (holder.displaced() && !force && !holder.canObject()) {
+        if (holder.displaced() && !force && holder.state() == null) {
             throw refusal(
                     String.valueOf(holder.process()),
-                    holder.state(),
+                    null,
                     "its files in " + data + " were deleted or moved");
         }
         LocalProcess process = holder.process();

@@ -107,10 +107,9 @@
  *
  * <h2>Transactions, leases and the history</h2>
  *
- * These features require feature level 2. The feature level is a version number in the cluster's
- * configuration. The log entry that raises the level also increments the store's revision. Before
- * that entry, the state, its digest and its snapshots are exactly the same as in a release that
- * supports only level 1.
+ * These features require feature level 2. The log entry that raises the level also increments the
+ * store's revision. Before that entry, the state, its digest and its snapshots are exactly the same
+ * as in a release that supports only level 1.
  *
  * <p>All changes of one command share a revision. The exception is a command that expires leases:
  * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.history.History}

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Describes how far the cluster's feature level can be raised. The feature level determines which
- * kinds of entry the cluster may write.
+ * Describes how far the cluster's feature level can be raised.
  *
  * @param highest the highest level that all members support. The value is never below the cluster's
  *     current level.

@@ -412,9 +412,8 @@ public final class Node {
     }
 
     /**
-     * Returns the feature level (the version of the log format) that a member must support to read
-     * this message. The caller checks every message, because a member can be restarted with an
-     * older software version at any time.
+     * Returns the feature level that a member must support to read this message. The caller checks
+     * every message, because a member can be restarted with an older software version at any time.
      */
     private static int levelOf(Message m, Raft raft) {
         boolean isStored = m instanceof Message.InstallSnapshot

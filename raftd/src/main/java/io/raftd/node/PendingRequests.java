@@ -13,7 +13,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Ready.ReadGrant;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Step;
-import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -211,7 +210,7 @@ final class PendingRequests {
 
     static Refusal noMember(String node) {
         return new Refusal(
-                Reason.NOT_FOUND, "no member " + WireText.quoted(node), Step.run("member", "list"));
+                Reason.NOT_FOUND, "no member '" + node + "'", Step.run("member", "list"));
     }
 
     /**

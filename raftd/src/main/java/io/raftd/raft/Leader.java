@@ -447,8 +447,7 @@ final class Leader implements Role {
      *
      * @param next the new members, with at least one voter
      * @param lease the new read lease, or null to confirm every read with a quorum
-     * @param featureLevel determines which features the cluster may use. It must not decrease, and
-     *     all old and new members must support it.
+     * @param featureLevel must not decrease, and all old and new members must support it.
      */
     ChangeOutcome reconfigure(Group next, @Nullable ReadLease lease, int featureLevel) {
         Configuration present = raft.configuration();

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The text file {@code identity}, which says which node, disk and cluster a data directory belongs
  * to. The file is written under a temporary name and then renamed, so it is never incomplete.
  *
- * <p>The format number is the feature level (version of the data format) that raftd must support to
- * read the directory. A release that does not support this level refuses to start.
+ * <p>The format number is the feature level that raftd must support to read the directory. A
+ * release that does not support this level refuses to start.
  *
  * <pre>
  *   raftd data directory, format 1      or a higher feature level

@@ -151,9 +151,9 @@ public final class IdentityFile implements FormatGuard {
 
     /**
      * Raises the directory's format number to at least {@code level}. Call this before writing data
-     * that requires this feature level (version of the data format). An older release then refuses
-     * to open the directory instead of misreading the data. If the node crashes before writing the
-     * data, the number is merely higher than necessary.
+     * that requires this feature level. An older release then refuses to open the directory instead
+     * of misreading the data. If the node crashes before writing the data, the number is merely
+     * higher than necessary.
      */
     @Override
     public synchronized void admit(FailStopFiles disk, int level) {

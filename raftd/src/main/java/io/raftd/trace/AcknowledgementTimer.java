@@ -18,8 +18,7 @@ public interface AcknowledgementTimer {
     }
 
     /**
-     * Reports a follower's acknowledgement. {@code times} is null if the follower sent no times,
-     * for example because it runs an older version of raftd.
+     * Reports a follower's acknowledgement. {@code times} is null if the follower sent no times.
      */
     default void received(Message.AppendReply reply, @Nullable FollowerTimes times) {}
 }

@@ -47,7 +47,6 @@ class EffectiveSettingsTest {
         assertThat(value("--autopilot", "autopilot")).isEqualTo("true");
     }
 
-    /** Older nodes send their defaults as the help has them, and raftctl compares the texts. */
     @Test
     void defaultsReadAsInTheHelp() {
         for (Setting setting : Setting.values()) {

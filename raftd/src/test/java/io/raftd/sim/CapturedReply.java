@@ -2,7 +2,6 @@ package io.raftd.sim;
 
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
-import io.raftd.text.WireText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +19,6 @@ public final class CapturedReply<T> implements Reply<T> {
     @Override
     public void refused(Refusal reason) {
         checkUnanswered();
-        Violation.unless(
-                WireText.advice(reason.message()).equals(reason.advice()),
-                "raftctl 1.3.0 would read other steps from the refusal '%s'",
-                reason.message());
         refusal = reason;
     }
 

@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ChangeFeed;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
@@ -58,14 +57,8 @@ final class ClusterCalls {
         when(wire.stopped(), outcome -> closeResources());
     }
 
-    /**
-     * Sends a transaction, lease or history request. Nodes of feature level 1 do not support these
-     * requests. If such nodes make the request fail, the error names those nodes.
-     */
     CompletableFuture<Response> send(Request.Builder request) {
-        return wire.call(request.build(), ByteString.EMPTY)
-                .thenCompose(outcome -> UpgradeAdvice.explain(wire, outcome))
-                .thenApply(ClusterCalls::check);
+        return wire.call(request.build(), ByteString.EMPTY).thenApply(ClusterCalls::check);
     }
 
     static Response check(Outcome outcome) {

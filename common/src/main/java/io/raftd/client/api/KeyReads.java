@@ -1,11 +1,6 @@
 package io.raftd.client.api;
 
-import com.google.protobuf.ByteString;
-
-import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
-import io.raftd.protocol.wire.Get;
-import io.raftd.protocol.wire.Got;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
@@ -33,35 +28,8 @@ final class KeyReads {
     }
 
     CompletableFuture<Optional<KeyItem>> get(Bytes key) {
-        return calls.wire
-                .call(request(TxnOp.get(Keys.of(key))).build(), ByteString.EMPTY)
-                .thenCompose(outcome -> outcome.code() == ErrorCode.INVALID
-                        ? getFromOldNode(key)
-                        : CompletableFuture.completedFuture(
-                                first(listing(ClusterCalls.check(outcome), 0))));
-    }
-
-    /**
-     * Reads a key with a plain Get request, because older nodes do not support transactions. The
-     * answer lacks the key's lease, which is harmless because a cluster with an old node has no
-     * leases.
-     */
-    private CompletableFuture<Optional<KeyItem>> getFromOldNode(Bytes key) {
-        Request request =
-                Request.newBuilder().setGet(Get.newBuilder().setKey(key.wire)).build();
-        return calls.wire.call(request, ByteString.EMPTY).thenApply(outcome -> {
-            if (outcome.code() == ErrorCode.NOT_FOUND) {
-                return Optional.empty();
-            }
-            Got got = ClusterCalls.check(outcome).getGot();
-            return Optional.of(new KeyItem(
-                    key,
-                    new Bytes(outcome.body()),
-                    got.getCreateRevision(),
-                    got.getModRevision(),
-                    got.getVersion(),
-                    0));
-        });
+        return calls.send(request(TxnOp.get(Keys.of(key))))
+                .thenApply(response -> first(listing(response, 0)));
     }
 
     static Optional<KeyItem> first(KeyListing listing) {

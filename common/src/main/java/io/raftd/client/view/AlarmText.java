@@ -70,22 +70,6 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                 Steps.labelled(steps(code, node)));
     }
 
-    /**
-     * Returns the {@link #steps} as text.
-     *
-     * @deprecated use {@link #steps}
-     */
-    @Deprecated
-    public static io.raftd.text.Remedy remedy(String code, Status node) {
-        List<Step> steps = steps(code, node);
-        List<String> command = Steps.firstCommand(steps);
-        return new io.raftd.text.Remedy(
-                Steps.labelled(steps),
-                Steps.firstLine(steps),
-                command.isEmpty() ? null : String.join(" ", command),
-                command.indexOf("wait") == 0);
-    }
-
     /** Returns what to do about one alarm of the node. */
     public static List<Step> steps(String code, Status node) {
         String id = node.getNode();

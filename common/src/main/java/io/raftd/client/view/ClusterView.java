@@ -251,7 +251,7 @@ public record ClusterView(
         Margin margin = left.margin();
         return new Quorum(
                 margin.voters(),
-                left.canCommit() && !hasUnknownHalves()
+                left.canCommit()
                         ? margin.working()
                         : Math.min(margin.working(), margin.needed() - 1));
     }
@@ -261,14 +261,7 @@ public record ClusterView(
      * Unlike {@link Quorum#canLose}, this counts only the {@link #usableVoters}, and their links.
      */
     public int canLose() {
-        return quorum == null || health() == Health.UNAVAILABLE || hasUnknownHalves()
-                ? 0
-                : voters().canLose();
-    }
-
-    /** Older nodes do not say who the old and the new voters of a change are. */
-    private boolean hasUnknownHalves() {
-        return joint && voters().current().equals(voters().old());
+        return quorum == null || health() == Health.UNAVAILABLE ? 0 : voters().canLose();
     }
 
     /** Returns the voters that are {@link Fitness#FIT}. */

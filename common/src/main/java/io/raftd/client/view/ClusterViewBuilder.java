@@ -6,7 +6,6 @@ import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.names.NodeRole;
-import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.MemberInfo;
@@ -259,7 +258,7 @@ final class ClusterViewBuilder {
                     status == null || sighting == null ? null : sighting.clockOffsetMs(),
                     sighting == null ? Contact.FAILED : sighting.contact(),
                     witness(member),
-                    status != null && sighting != null && isInPlace(member, status, sighting),
+                    status != null && isInPlace(member),
                     error));
         }
     }
@@ -268,17 +267,12 @@ final class ClusterViewBuilder {
      * Returns whether a member answers at its stored address. If this machine has reached it in a
      * third way, the links of its peers decide.
      */
-    private boolean isInPlace(MemberInfo member, Status status, Sighting answer) {
+    private boolean isInPlace(MemberInfo member) {
         Sighting there = sightingAt(member);
         if (there != null && there.contact().relay() == null) {
             return there.status() != null && there.status().getDisk().equals(member.getDisk());
         }
-        if (own.stream().anyMatch(peer -> peer.getInPlaceList().contains(member.getDisk()))) {
-            return true;
-        }
-        // Nodes before 1.2.0 do not say at which address they are connected.
-        return Endpoint.areApart(answer.address(), status.getAddress())
-                && own.stream().anyMatch(peer -> !peer.equals(status) && isConnected(peer, member));
+        return own.stream().anyMatch(peer -> peer.getInPlaceList().contains(member.getDisk()));
     }
 
     /**

@@ -5,7 +5,6 @@ import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
-import io.raftd.text.WireText;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -39,87 +38,28 @@ public record NodeView(
         Advice advice) {
     private static final int SHOWN_DISK = 8;
 
-    /** Creates a view whose advice is read from the text of the error. */
-    public NodeView(
+    /** Returns a view of a node of which at most its own status is known. */
+    public static NodeView of(
             @Nullable String id,
             String address,
             @Nullable String diskId,
             Membership membership,
-            @Nullable Status status,
-            @Nullable String error,
-            @Nullable Progress progress,
-            @Nullable Transfer transfer,
-            @Nullable Long clockOffsetMs,
-            Contact contact,
-            @Nullable String witness,
-            boolean inPlace) {
-        this(
+            @Nullable Status status) {
+        Contact contact = status == null ? Contact.FAILED : Contact.DIRECT;
+        return new NodeView(
                 id,
                 address,
                 diskId,
                 membership,
                 status,
-                error,
-                progress,
-                transfer,
-                clockOffsetMs,
+                null,
+                null,
+                null,
+                null,
                 contact,
-                witness,
-                inPlace,
-                error == null ? Advice.NONE : WireText.advice(error));
-    }
-
-    /** Creates a view that takes the node's word for its address. */
-    public NodeView(
-            @Nullable String id,
-            String address,
-            @Nullable String diskId,
-            Membership membership,
-            @Nullable Status status,
-            @Nullable String error,
-            @Nullable Progress progress,
-            @Nullable Transfer transfer,
-            @Nullable Long clockOffsetMs,
-            Contact contact,
-            @Nullable String witness) {
-        this(
-                id,
-                address,
-                diskId,
-                membership,
-                status,
-                error,
-                progress,
-                transfer,
-                clockOffsetMs,
-                contact,
-                witness,
-                false);
-    }
-
-    /** Creates a view without details of the contact. */
-    public NodeView(
-            @Nullable String id,
-            String address,
-            @Nullable String diskId,
-            Membership membership,
-            @Nullable Status status,
-            @Nullable String error,
-            @Nullable Progress progress,
-            @Nullable Transfer transfer,
-            @Nullable Long clockOffsetMs) {
-        this(
-                id,
-                address,
-                diskId,
-                membership,
-                status,
-                error,
-                progress,
-                transfer,
-                clockOffsetMs,
-                status == null ? Contact.FAILED : Contact.DIRECT,
-                null);
+                null,
+                false,
+                Advice.NONE);
     }
 
     /** A node's role in the configuration. */
@@ -166,6 +106,11 @@ public record NodeView(
     /** Returns whether the node has answered BUSY instead of giving its status. */
     public boolean isBusy() {
         return status == null && contact.obstacle() == Contact.Obstacle.BUSY;
+    }
+
+    /** Returns whether the node runs a release that is too old for this client. */
+    public boolean isRefused() {
+        return contact.obstacle() == Contact.Obstacle.OLD_RELEASE;
     }
 
     /** Returns whether the node runs, by its own word or a witness's, and is not cut off. */

@@ -220,6 +220,8 @@ final class Reasons {
                     node.id(),
                     node.name() + " is up, but too busy to give its status: "
                             + node.advice().problem());
+        } else if (node.isRefused()) {
+            add(Code.UNREACHABLE, node.id(), node.advice().problem());
         } else if (node.witness() != null) {
             add(
                     Code.UNREACHABLE,

@@ -3,7 +3,6 @@ package io.raftd.client.view;
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
-import io.raftd.text.WireText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,42 +19,9 @@ public record Sighting(
         @Nullable Long clockOffsetMs,
         Contact contact,
         Advice advice) {
-    /** Creates a sighting whose advice is read from the text of the error. */
-    public Sighting(
-            String address,
-            @Nullable Status status,
-            @Nullable String error,
-            @Nullable Long clockOffsetMs,
-            Contact contact) {
-        this(
-                address,
-                status,
-                error,
-                clockOffsetMs,
-                contact,
-                error == null ? Advice.NONE : WireText.advice(error));
-    }
-
-    /** Creates a sighting without details of the contact. */
-    public Sighting(
-            String address,
-            @Nullable Status status,
-            @Nullable String error,
-            @Nullable Long clockOffsetMs) {
-        this(
-                address,
-                status,
-                error,
-                clockOffsetMs,
-                status == null ? Contact.FAILED : Contact.DIRECT);
-    }
 
     public static Sighting answered(String address, Status status, long clockOffsetMs) {
-        return new Sighting(address, status, null, clockOffsetMs);
-    }
-
-    public static Sighting failed(String address, String error) {
-        return new Sighting(address, null, error, null);
+        return new Sighting(address, status, null, clockOffsetMs, Contact.DIRECT, Advice.NONE);
     }
 
     public static Sighting of(String address, Advice error) {
@@ -71,6 +37,6 @@ public record Sighting(
     }
 
     public Sighting withStatus(Status newer) {
-        return new Sighting(address, newer, null, clockOffsetMs, contact);
+        return new Sighting(address, newer, null, clockOffsetMs, contact, Advice.NONE);
     }
 }

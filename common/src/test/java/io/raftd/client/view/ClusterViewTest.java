@@ -12,6 +12,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -283,7 +284,8 @@ class ClusterViewTest {
 
     @Test
     void oneNodeAskedTwiceCountsOnce() {
-        Sighting again = new Sighting("localhost:1", leader("n1", 3).status(), null, 0L);
+        Sighting again =
+                Sighting.answered("localhost:1", requireNonNull(leader("n1", 3).status()), 0);
         ClusterView view = viewOf(leader("n1", 3), again, follower("n2", 3, "n1"), silent("n3"));
         assertThat(view.nodes()).hasSize(3);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 2));
@@ -292,7 +294,8 @@ class ClusterViewTest {
     @Test
     void omitsUnreachableNonMembers() {
         ClusterView view = ClusterView.of(
-                List.of(alone(), Sighting.failed("127.0.0.1:7002", "connection refused")), MAX_LAG);
+                List.of(alone(), Sighting.of("127.0.0.1:7002", Advice.of("connection refused"))),
+                MAX_LAG);
         assertThat(view.nodes()).hasSize(1);
         assertThat(view.health()).isEqualTo(Health.HEALTHY);
         assertThat(requireNonNull(view.quorum()).canLose()).isZero();
@@ -300,8 +303,8 @@ class ClusterViewTest {
 
     @Test
     void withoutAnyAnswerThereAreOnlyAddresses() {
-        ClusterView view =
-                ClusterView.of(List.of(Sighting.failed("a:1", "connection refused")), MAX_LAG);
+        ClusterView view = ClusterView.of(
+                List.of(Sighting.of("a:1", Advice.of("connection refused"))), MAX_LAG);
         assertThat(view.isAnswered()).isFalse();
         assertThat(view.quorum()).isNull();
         assertThat(view.term()).isNull();
@@ -321,8 +324,8 @@ class ClusterViewTest {
                 .setDisk(disk("n1"))
                 .setAddress("n1:1")
                 .setState("forming");
-        ClusterView view =
-                ClusterView.of(List.of(answer(forming), Sighting.failed("n2:1", "no")), MAX_LAG);
+        ClusterView view = ClusterView.of(
+                List.of(answer(forming), Sighting.of("n2:1", Advice.of("no"))), MAX_LAG);
         assertThat(codes(view)).containsExactly(Code.NOT_FORMED);
         assertThat(view.nodes()).extracting(NodeView::name).containsExactly("n1", "n2:1");
     }
@@ -331,8 +334,8 @@ class ClusterViewTest {
     void nodeWithoutALogSaysNothingOfTheQuorum() {
         Status.Builder rebuilding =
                 status("n1", 3).clearVoters().setConfigIndex(0).setState("rebuilding");
-        ClusterView view =
-                ClusterView.of(List.of(answer(rebuilding), Sighting.failed("n2:1", "no")), MAX_LAG);
+        ClusterView view = ClusterView.of(
+                List.of(answer(rebuilding), Sighting.of("n2:1", Advice.of("no"))), MAX_LAG);
         assertThat(view.quorum()).isNull();
         assertThat(view.reasons())
                 .extracting(Reason::message)
@@ -348,7 +351,7 @@ class ClusterViewTest {
                         answer(leader),
                         follower("n2", 3, "n1"),
                         follower("n3", 3, "n1"),
-                        Sighting.failed("n4:1", "connection refused")),
+                        Sighting.of("n4:1", Advice.of("connection refused"))),
                 MAX_LAG);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 3));
         assertThat(requireNonNull(view.member("n4:1")).isLearner()).isTrue();
@@ -530,7 +533,7 @@ class ClusterViewTest {
     }
 
     private static Sighting silent(String node) {
-        return Sighting.failed(node + ":1", "connection refused");
+        return Sighting.of(node + ":1", Advice.of("connection refused"));
     }
 
     private static Sighting alone() {

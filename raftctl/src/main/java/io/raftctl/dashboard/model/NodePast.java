@@ -70,7 +70,6 @@ record NodePast(long startMs, Activity.Series series) {
                         furthest.writeRate(),
                         known(writeP99Us),
                         null,
-                        0,
                         furthest.series.getLocks(furthest.end),
                         furthest.series.getLockWaiters(furthest.end),
                         speeds);

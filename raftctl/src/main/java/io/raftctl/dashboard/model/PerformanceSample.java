@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param commit how far the cluster's log was committed
  * @param writesPerSecond how many committed entries changed keys, whichever client sent them
  * @param readUs the latency of the dashboard's own linearizable read
- * @param ownReads how many reads the dashboard itself made in this poll
  * @param nodes the values of the nodes that answered, by {@link NodeState#key}
  */
 public record PerformanceSample(
@@ -27,20 +26,16 @@ public record PerformanceSample(
         @Nullable Double writesPerSecond,
         @Nullable Long writeP99Us,
         @Nullable Long readUs,
-        int ownReads,
         @Nullable Long locks,
         @Nullable Long lockWaiters,
         Map<String, Speed> nodes) {
     /** The shortest time over which the rate of writes is measured, if there are such samples. */
     private static final long RATE_MS = 900;
 
-    /** A node of 1.0.0 reports only its requests per second, as the average of this time. */
-    private static final long NODE_RATE_MS = 10_000;
-
     /**
      * A commit index, with the leader that reported it and that leader's clock.
      *
-     * @param revision the store's revision, or null if the nodes are too old to report it
+     * @param revision the store's revision, or null if it is unknown
      */
     public record Commit(
             long index, @Nullable Long revision, @Nullable String leader, long clockMs) {}
@@ -49,7 +44,7 @@ public record PerformanceSample(
      * One node's values.
      *
      * @param requestsPerSecond the reads and writes that it served
-     * @param counter null for a node that is too old to count them
+     * @param counter null in an old recording, which has only the rate
      * @param roundTripsUs the round-trip time to each peer, by node id
      */
     public record Speed(
@@ -94,14 +89,11 @@ public record PerformanceSample(
         boolean coordinates = leader != null && leader.hasCoordination();
         CoordinationStatus locks =
                 leader == null ? CoordinationStatus.getDefaultInstance() : leader.getCoordination();
-        boolean surveyed = locks.getLocks() > 0 && poll.locks().error() == null;
         Map<String, Speed> speeds = new HashMap<>();
         for (NodeView node : cluster.nodes()) {
             Status status = node.status();
             if (status != null && !poll.isLate(node)) {
-                speeds.put(
-                        NodeState.key(node),
-                        speed(NodeState.key(node), status, poll.timeMs(), earlier));
+                speeds.put(NodeState.key(node), speed(NodeState.key(node), status, earlier));
             }
         }
         return new PerformanceSample(
@@ -110,7 +102,6 @@ public record PerformanceSample(
                 commit == null ? null : writeRate(commit, poll.timeMs(), earlier),
                 leader != null && leader.hasWriteP99Us() ? leader.getWriteP99Us() : null,
                 poll.readUs(),
-                poll.readUs() == null ? 0 : surveyed ? 2 : 1,
                 coordinates ? locks.getLocks() : null,
                 coordinates ? locks.getLockWaiters() : null,
                 speeds);
@@ -157,8 +148,7 @@ public record PerformanceSample(
                 .orElse(null);
     }
 
-    private static Speed speed(
-            String key, Status status, long timeMs, List<PerformanceSample> earlier) {
+    private static Speed speed(String key, Status status, List<PerformanceSample> earlier) {
         Map<String, Long> roundTrips = new HashMap<>();
         status.getRoundTripsList().forEach(peer -> roundTrips.put(peer.getNode(), peer.getUs()));
         Counter counter = status.hasRequests()
@@ -167,10 +157,7 @@ public record PerformanceSample(
         return new Speed(
                 counter != null
                         ? requestRate(key, counter, earlier)
-                        : (Double) Math.max(
-                                0,
-                                Math.rint(status.getOpsPerSecond()
-                                        - ownRate(status, timeMs, earlier))),
+                        : (Double) Math.rint(status.getOpsPerSecond()),
                 counter,
                 status.hasForceP99Us() ? status.getForceP99Us() : null,
                 Map.copyOf(roundTrips));
@@ -189,21 +176,5 @@ public record PerformanceSample(
         }
         long ms = now.uptimeMs - then.uptimeMs;
         return ms == 0 ? null : (Double) (Math.max(0, now.requests - then.requests) * 1000.0 / ms);
-    }
-
-    /**
-     * Returns the share of a node's rate that is due to the dashboard's reads. The node counts
-     * whole seconds since its start, and leaves out the current one.
-     */
-    private static double ownRate(Status node, long timeMs, List<PerformanceSample> earlier) {
-        long windowMs = Math.min(NODE_RATE_MS, node.getUptimeMs() / 1000 * 1000);
-        long endMs = timeMs - node.getUptimeMs() % 1000;
-        long reads = 0;
-        for (int i = earlier.size() - 1; i >= 0 && earlier.get(i).timeMs >= endMs - windowMs; i--) {
-            PerformanceSample sample = earlier.get(i);
-            boolean served = sample.commit != null && node.getNode().equals(sample.commit.leader);
-            reads += served && sample.timeMs < endMs ? sample.ownReads : 0;
-        }
-        return windowMs <= 0 ? 0 : reads * 1000.0 / windowMs;
     }
 }

@@ -12,7 +12,6 @@ import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The dashboard's Clients view: who uses the cluster, the busiest first. */
@@ -91,9 +90,7 @@ final class ClientsView implements View<ClientsView.Row> {
                 new Order<>("cost", Comparator.comparing(Row::client, ClientRate.COSTLIEST_FIRST)),
                 Order.descending("requests", row -> row.client.requests()),
                 Order.descending("writes", row -> row.client.writes()),
-                Order.descending(
-                        "bytes in",
-                        row -> Objects.requireNonNullElse(row.client.receivedBytes(), 0.0)),
+                Order.descending("bytes in", row -> row.client.receivedBytes()),
                 Order.descending("bytes out", row -> row.client.sentBytes()),
                 Order.descending("watches", row -> row.client.watches()),
                 Order.descending("connections", row -> row.client.connections()),
@@ -111,11 +108,7 @@ final class ClientsView implements View<ClientsView.Row> {
             String who = missing.size() == input.state().nodes().size()
                     ? "No node reports its clients"
                     : "Without the clients of " + Phrases.and(missing);
-            remark.wrap(
-                    layout.inside(),
-                    "",
-                    who + ": no answer, or version 1.0.0 or older",
-                    CellStyle.FAINT);
+            remark.wrap(layout.inside(), "", who + ": no answer", CellStyle.FAINT);
         }
         Panel table = Panel.of("Clients", canvas -> {
             remark.draw(canvas);

@@ -147,7 +147,7 @@ final class ElectionPanel {
                         && (node.nodeState().isLive() || node.view().witness() != null)));
     }
 
-    /** A candidate of an older version does not count its attempts, so its journal has to do. */
+    /** If the status does not count the attempts, as in an old recording, the journal has to do. */
     private String headline(Campaign campaign, Status status) {
         if (!status.hasCampaign()) {
             return campaign.headlineSoFar();

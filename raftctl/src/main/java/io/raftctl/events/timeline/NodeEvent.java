@@ -245,8 +245,8 @@ public record NodeEvent(
     }
 
     /**
-     * Returns the feature level (the version of the data formats and commands in use) to which a
-     * {@code config_changed} event has raised the cluster, or null if it has not raised the level.
+     * Returns the feature level to which a {@code config_changed} event has raised the cluster, or
+     * null if it has not raised the level.
      */
     @Nullable
     Long raisedLevel() {

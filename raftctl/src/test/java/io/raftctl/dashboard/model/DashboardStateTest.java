@@ -10,6 +10,7 @@ import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class DashboardStateTest {
     }
 
     private static Sighting silent(int node) {
-        return Sighting.failed("h:" + node, "refused");
+        return Sighting.of("h:" + node, Advice.of("refused"));
     }
 
     private static Poll poll(long timeMs, Sighting... sightings) {

@@ -61,8 +61,8 @@ class ClientsViewTest {
         poll(50);
         poll(52);
         assertThat(screen.type("9").text())
-                .containsPattern("▸ evil\\S+\\[2J +10.0.0.3 +3 +- +3,000 +0 ")
-                .containsPattern("web +2 hosts +12 +- +0 +30 +- +0B +12 +0")
+                .containsPattern("▸ evil\\S+\\[2J +10.0.0.3 +3 +0 +3,000 +0 ")
+                .containsPattern("web +2 hosts +12 +0 +0 +30 +0B +0B +12 +0")
                 .doesNotContain("10.0.0.4", "\033");
         assertThat(screen.type("ss").text()).contains("▸ web", "by writes");
     }

@@ -17,12 +17,14 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LogTail;
+import io.raftd.client.Contact;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Lease;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -193,8 +195,7 @@ class GarbageTest {
     }
 
     private static NodeView nameless(String address) {
-        return new NodeView(
-                null, address, null, NodeView.Membership.NONE, null, null, null, null, null);
+        return NodeView.of(null, address, null, NodeView.Membership.NONE, null);
     }
 
     private static NodeView nasty(String name) {
@@ -223,7 +224,11 @@ class GarbageTest {
                 name,
                 new NodeView.Progress(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false),
                 new NodeView.Transfer(name, Long.MAX_VALUE, 0, Long.MAX_VALUE),
-                Long.MIN_VALUE);
+                Long.MIN_VALUE,
+                Contact.DIRECT,
+                null,
+                false,
+                Advice.of(name));
     }
 
     private static List<NodeView> many() {

@@ -91,11 +91,11 @@ class LanesAndChartsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 1000})
-    void ownPollsAreNoLoad(int refreshMs) {
+    void loadComesFromTheCountOfRequests(int refreshMs) {
         for (int ms = 0; ms < 15_000; ms += refreshMs) {
             long uptimeMs = 3_600_000L + ms;
-            double served = 7 + Math.min(10, ms / 1000) * (1000.0 / refreshMs) / 10;
-            cluster.change("n1", s -> s.setUptimeMs(uptimeMs).setOpsPerSecond(served));
+            long served = 7L * ms / 1000;
+            cluster.change("n1", s -> s.setUptimeMs(uptimeMs).setRequests(served));
             screen.on(cluster.poll());
             cluster.pass(refreshMs);
         }

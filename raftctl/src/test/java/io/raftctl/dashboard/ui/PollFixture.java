@@ -2,6 +2,7 @@ package io.raftctl.dashboard.ui;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cluster.TrialRead;
+import io.raftctl.dashboard.RecordedStatus;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
@@ -12,6 +13,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -320,9 +322,9 @@ final class PollFixture {
                     error == null
                             ? Sighting.answered(
                                     status.getAddress(),
-                                    status.build(),
+                                    RecordedStatus.complete(status.build()),
                                     skews.getOrDefault(node, 3L))
-                            : Sighting.failed(status.getAddress(), error));
+                            : Sighting.of(status.getAddress(), Advice.of(error)));
         });
         return sightings;
     }

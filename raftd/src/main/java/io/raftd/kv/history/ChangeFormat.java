@@ -39,8 +39,7 @@ import org.jspecify.annotations.Nullable;
 enum ChangeFormat {
     /**
      * The format in which each number has the fixed size that the class comment shows. A cluster
-     * writes only this format while its feature level (the version of the data formats that all
-     * members have agreed to use) is below {@value History#BORROWING_LEVEL}.
+     * writes only this format while its feature level is below {@value History#BORROWING_LEVEL}.
      */
     FIXED(0),
 

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps account of the size and the hash of each revision in the <i>history</i>, the record of
  * recent changes to the keys of the key-value store. A ledger is used until the leader first
  * <i>trims</i> the history, that is, sets its oldest revision with a command. That command exists
- * only from feature level 4 on. (The feature level is the version of the formats and commands that
- * all members have agreed to use.)
+ * only from feature level 4 on.
  *
  * <p>Until the first trim, the history is replicated state, so all replicas must keep exactly the
  * same changes. Each drops the oldest revisions when the sizes in its ledger exceed a limit, which

@@ -13,10 +13,9 @@
  * key's previous one, so the changes of a key form a <i>chain</i>. A deleted key leaves a
  * <i>tombstone</i>, which holds the position of its last change, because the key itself is gone.
  *
- * <p>The <i>feature level</i> is the version of the data formats and commands that all members have
- * agreed to use. From level 5 on, a change does not repeat its old value if the key's previous
- * change is near. It <i>borrows</i> the value, and the previous change is its <i>lender</i>. Losing
- * a chunk therefore also loses the changes that borrow from it. The <i>allowance</i> is the disk
+ * <p>From feature level 5 on, a change does not repeat its old value if the key's previous change
+ * is near. It <i>borrows</i> the value, and the previous change is its <i>lender</i>. Losing a
+ * chunk therefore also loses the changes that borrow from it. The <i>allowance</i> is the disk
  * space for the changes that readers may ask for. The <i>capacity</i> is the space for those
  * changes and their older lenders together.
  *

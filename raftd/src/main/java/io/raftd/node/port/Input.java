@@ -50,8 +50,7 @@ public sealed interface Input {
     /**
      * A command for the replicated state machine.
      *
-     * @param featureLevel the feature level (the version of the log format) that all members must
-     *     support to apply the command
+     * @param featureLevel the feature level that all members must support to apply the command
      * @param visits how many keys the command visits, or 0 if its size bounds its work
      * @param client who takes turns with other clients, such as a connection
      * @param waitedNs how long the command has waited before, such as at the follower that has

@@ -37,8 +37,7 @@ public sealed interface MembershipChange {
      *
      * @param inPlace whether the learner will replace a voter that has the same node id and has
      *     lost its disk
-     * @param featureLevel the highest feature level that the learner supports, or 0 if unknown. The
-     *     level determines which kinds of entry a node understands.
+     * @param featureLevel the highest feature level that the learner supports, or 0 if unknown.
      * @param takesAddress whether it will replace the silent voter that has its address
      */
     record AddLearner(Member member, boolean inPlace, int featureLevel, boolean takesAddress)

@@ -5,8 +5,7 @@ import io.raftd.raft.model.Configuration;
 /**
  * The capabilities that a node reports to other members in each handshake.
  *
- * @param featureLevel the highest feature level that the node supports. The level determines which
- *     kinds of log entry the node can read.
+ * @param featureLevel the highest feature level that the node supports
  * @param maxStateBytes the node's size limit for the replicated state, or 0 if not reported
  */
 public record PeerCapabilities(int featureLevel, long maxStateBytes) {

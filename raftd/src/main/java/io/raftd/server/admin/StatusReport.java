@@ -333,8 +333,7 @@ public final class StatusReport {
 
     /**
      * Adds the cluster's current feature level, and the highest level that all members support. A
-     * feature level is a version number for replicated data. A node that is not in a cluster
-     * reports only the highest level that it supports itself.
+     * node that is not in a cluster reports only the highest level that it supports itself.
      */
     private static void addLevel(Status.Builder status, NodeStatus now) {
         Configuration c = now.membership().configuration();

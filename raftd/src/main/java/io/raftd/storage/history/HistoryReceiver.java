@@ -43,7 +43,7 @@ public final class HistoryReceiver {
      *
      * <p>Returns false if the sender should stop, for example because the disk has no space, or
      * because the total would exceed {@link HistoryDirectory#TAIL_BYTES}, the most history that is
-     * accepted with a snapshot. A leader of release 1.1.0 tries to send more than that.
+     * accepted with a snapshot.
      */
     public boolean receive(long index, long back, byte[] bytes) {
         try {
