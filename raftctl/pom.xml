@@ -169,7 +169,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>at.favre.lib,net.java.dev.jna,org.tomlj,org.slf4j,ch.qos.logback</excludeGroupIds>
+              <excludeGroupIds>at.favre.lib,net.java.dev.jna,org.slf4j,ch.qos.logback</excludeGroupIds>
               <outputProperty>raftctl.classpath</outputProperty>
             </configuration>
           </execution>

@@ -4,7 +4,7 @@ package io.raftd.text;
  * Reports invalid input from a person, such as a typed option or a line in a file. The message
  * names the value and the problem.
  */
-public final class InvalidInputException extends IllegalArgumentException {
+public class InvalidInputException extends IllegalArgumentException {
     private final String next;
 
     public InvalidInputException(String message, String next) {

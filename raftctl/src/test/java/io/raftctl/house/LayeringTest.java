@@ -325,7 +325,6 @@ class LayeringTest {
             Map.entry("com.google.gson", in(ETCD, OUTPUT)),
             Map.entry("org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class))),
             Map.entry("com.googlecode.lanterna", in(DASHBOARD_UI)),
-            Map.entry("org.tomlj", in(CONFIG)),
             Map.entry("com.sun.jna", in(HOST)),
             Map.entry("at.favre.lib", in(SECURITY)),
             Map.entry("org.openjdk.jmh", in()),

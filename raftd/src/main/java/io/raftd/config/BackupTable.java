@@ -1,11 +1,13 @@
 package io.raftd.config;
 
+import io.raftd.files.TomlValue;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import org.tomlj.TomlTable;
 
 /**
  * Holds and validates the table {@code [backup]} of the configuration file. The node itself uses
@@ -18,12 +20,15 @@ import org.tomlj.TomlTable;
 record BackupTable(Map<String, Object> values, Duration interval) {
     static final BackupTable NONE = new BackupTable(Map.of(), Duration.ZERO);
 
-    static BackupTable of(Object value) {
-        if (!(value instanceof TomlTable table)) {
+    static BackupTable of(TomlValue table) {
+        if (table.content() != null) {
             throw new InvalidInputException(
                     "backup must be a table", "write [backup], and below it dir = \"DIR\"");
         }
-        Map<String, Object> values = new TreeMap<>(table.toMap());
+        Map<String, Object> values = new TreeMap<>();
+        table.children()
+                .forEach((key, value) ->
+                        values.put(key, Objects.requireNonNullElse(value.content(), Map.of())));
         values.forEach(BackupTable::check);
         Object interval = values.getOrDefault("interval", values.containsKey("dir") ? "1d" : "0s");
         return new BackupTable(values, Quantities.duration(interval.toString()));

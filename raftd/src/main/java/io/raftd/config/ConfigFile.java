@@ -5,6 +5,8 @@ import io.raftd.config.SettingValues.Source;
 import io.raftd.files.FileKind;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
+import io.raftd.files.TomlReader;
+import io.raftd.files.TomlValue;
 import io.raftd.files.TypedPath;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.CertificateRule;
@@ -16,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +27,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.tomlj.TomlArray;
-import org.tomlj.TomlParseError;
-import org.tomlj.TomlParseResult;
-import org.tomlj.TomlTable;
 
 /**
  * Reads raftd's TOML configuration file, and checks the syntax, the keys and the type of each
@@ -45,19 +42,18 @@ public final class ConfigFile {
             Pattern.compile("[\"']?([\\w. -]+?)[\"']?\\s*([=:])\\s*(.*?)\\s*(#[^\"]*)?");
 
     private static final String CURLY_QUOTES = "[\u2018-\u201f]";
+    private static final int MAX_QUOTED = 4096;
 
     private final String name;
     private final Path base;
-    private final TomlText source;
-    private final TomlParseResult toml;
+    private final String source;
 
     record Content(Map<Setting, Given> settings, AccessPolicy policy, BackupTable backup) {}
 
     private ConfigFile(String name, String text, Path base) {
         this.base = base;
         this.name = name;
-        this.source = new TomlText(name, text);
-        this.toml = source.parse();
+        this.source = text;
     }
 
     /** Returns whether this is stdin or a pipe's descriptor, which a second read finds empty. */
@@ -98,33 +94,29 @@ public final class ConfigFile {
     }
 
     private Content content() {
-        if (toml.hasErrors()) {
-            TomlParseError first = toml.errors().stream()
-                    .min(Comparator.comparingInt(error -> error.position().line()))
-                    .orElseThrow();
-            int number = first.position().line();
-            throw syntaxError(source.line(number), first).at(name + ":" + source.number(number));
-        }
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);
         Map<CertificateRule, AccessRole> roles = Map.of();
         List<CertificateRule> denied = List.of();
         BackupTable backup = BackupTable.NONE;
-        for (String key : toml.keySet()) {
-            int number =
-                    Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
-            String line = source.line(number);
-            String where = name + ":" + source.number(number);
+        for (Map.Entry<String, TomlValue> entry : parse().table().entrySet()) {
+            String key = entry.getKey();
+            TomlValue value = entry.getValue();
+            String line = line(value.line());
+            String where = name + ":" + value.line();
             try {
-                Object value = Objects.requireNonNull(toml.get(List.of(key)));
                 switch (key) {
                     case "roles" -> roles = roles(value);
                     case "backup" -> backup = BackupTable.of(value);
-                    case "deny" -> denied = denied(value);
+                    case "deny" -> denied = denied(value.content());
                     default -> {
                         Setting setting = setting(key, value, line);
                         settings.put(
                                 setting,
-                                new Given(text(setting, value, line), Source.FILE, where, base));
+                                new Given(
+                                        text(setting, value.content(), line),
+                                        Source.FILE,
+                                        where,
+                                        base));
                     }
                 }
             } catch (InvalidInputException e) {
@@ -134,20 +126,36 @@ public final class ConfigFile {
         return new Content(settings, new AccessPolicy(roles, denied), backup);
     }
 
-    private static Map<CertificateRule, AccessRole> roles(Object value) {
+    private TomlValue parse() {
+        try {
+            return TomlReader.parse(name, source);
+        } catch (TomlReader.SyntaxException e) {
+            throw syntaxError(line(e.line())).at(name + ":" + e.line());
+        }
+    }
+
+    /** Returns a line for an error message, or an empty string after the last one. */
+    private String line(int number) {
+        String line = source.lines().skip(number - 1).findFirst().orElse("");
+        String text = line.strip().replaceAll("\\s{20,}", " ");
+        return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
+    }
+
+    private static Map<CertificateRule, AccessRole> roles(TomlValue table) {
         String form =
                 "put [roles] last in the file, with lines such as \"app.example\" = \"reader\"";
-        if (!(value instanceof TomlTable table)) {
+        if (table.content() != null) {
             throw new InvalidInputException("roles must be a table", form);
         }
         Map<CertificateRule, AccessRole> roles = new HashMap<>();
-        for (String subject : table.keySet()) {
+        for (Map.Entry<String, TomlValue> entry : table.children().entrySet()) {
+            String subject = entry.getKey();
             CertificateRule rule = new CertificateRule(subject);
             try {
                 roles.put(
                         rule,
                         AccessRole.parse(
-                                table.get(List.of(subject)) instanceof String role ? role : ""));
+                                entry.getValue().content() instanceof String role ? role : ""));
             } catch (InvalidInputException e) {
                 throw new InvalidInputException(
                         "'" + subject + "' in [roles] does not map a name or subject to "
@@ -158,24 +166,22 @@ public final class ConfigFile {
         return roles;
     }
 
-    private static List<CertificateRule> denied(Object value) {
-        if (!(value instanceof TomlArray array)
-                || !array.toList().stream().allMatch(String.class::isInstance)) {
+    private static List<CertificateRule> denied(@Nullable Object value) {
+        if (!(value instanceof List<?> array)
+                || !array.stream().allMatch(String.class::isInstance)) {
             throw new InvalidInputException("deny must be a list of strings", "deny = [\"NAME\"]");
         }
-        return array.toList().stream()
-                .map(rule -> new CertificateRule((String) rule))
-                .toList();
+        return array.stream().map(rule -> new CertificateRule((String) rule)).toList();
     }
 
-    private static Setting setting(String key, Object value, String line) {
+    private static Setting setting(String key, TomlValue value, String line) {
         if (line.startsWith("[")) {
             throw new InvalidInputException(
                     "raftd has no table " + line,
                     "remove this line, and name each key like its option in raftd --help");
         }
         Matcher dotted = ASSIGNMENT.matcher(line);
-        String typed = value instanceof TomlTable && dotted.matches() ? dotted.group(1) : key;
+        String typed = value.content() == null && dotted.matches() ? dotted.group(1) : key;
         return Arrays.stream(Setting.values())
                 .filter(setting -> setting.key().equals(typed))
                 .findFirst()
@@ -193,16 +199,16 @@ public final class ConfigFile {
     }
 
     /** Converts a TOML value to text, in the form that the setting takes on the command line. */
-    private static String text(Setting setting, Object value, String line) {
-        if (value instanceof TomlArray array
+    private static String text(Setting setting, @Nullable Object value, String line) {
+        if (value instanceof List<?> array
                 && setting.isList()
-                && array.toList().stream().allMatch(String.class::isInstance)) {
-            return array.toList().stream().map(String::valueOf).collect(Collectors.joining(","));
+                && array.stream().allMatch(String.class::isInstance)) {
+            return array.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
         if (value instanceof String
                 || (value instanceof Boolean && setting.parameter() == null)
                 || (value instanceof Long number && takesNumber(setting, number, line))) {
-            return value.toString();
+            return String.valueOf(value);
         }
         String expected = switch (Objects.requireNonNullElse(setting.parameter(), "")) {
             case "" -> "true or false";
@@ -245,16 +251,10 @@ public final class ConfigFile {
     }
 
     /**
-     * Returns the error for a line that is not valid TOML. The parser's own message rarely names
-     * the cause.
+     * Returns the error for a line that is not valid TOML. Unlike the parser, it knows the
+     * settings, so it can suggest the corrected line.
      */
-    private InvalidInputException syntaxError(String line, TomlParseError error) {
-        String reason = String.valueOf(error.getMessage());
-        if (reason.contains("previously defined")) {
-            return new InvalidInputException(
-                    source.renumber(reason).replace("previously defined", "is already set"),
-                    "remove one of the lines");
-        }
+    private static InvalidInputException syntaxError(String line) {
         if (line.startsWith(";") || line.startsWith("//")) {
             return new InvalidInputException(
                     "a comment must start with #", line.replaceFirst("^[;/]+", "#"));

@@ -62,24 +62,27 @@ class ConfigFileTest {
     }
 
     @Test
-    void countsCommentsAndEmptyLinesWithoutParsingThem() throws IOException {
+    void countsCommentsAndEmptyLines() throws IOException {
         String comments = "# a comment\n\n".repeat(50_000) + " ".repeat(100_000) + "\n";
         assertThat(read(comments + NODE, UTF_8)).isEqualTo(read(NODE, UTF_8));
         assertThat(error(comments + NODE + "\n" + NODE, UTF_8))
-                .contains("raftd.toml:100006: id is already set at line 100002,");
+                .contains("raftd.toml:100006: id is already set at line 100002\n");
     }
 
     @Test
     void refusesWrongFilesAtOnce() {
         assertThat(error("x\n".repeat(500_000), UTF_8)).contains("raftd.toml:1: invalid TOML: x");
         assertThat(error("a" + " ".repeat(60_000) + "b", UTF_8)).contains("invalid TOML: a b");
-        assertThat(error("x".repeat(70_000), UTF_8)).contains(":1: the line is longer than 64 KiB");
+        assertThat(error("x".repeat(70_000), UTF_8))
+                .contains(":1: invalid TOML: x")
+                .hasSizeLessThan(5000);
+        assertThat(error("[" + "a.".repeat(400_000), UTF_8)).contains(":1: invalid TOML: [a.");
         assertThat(error("#\n".repeat(600_000), UTF_8)).contains("is larger than 1 MiB");
         assertThat(error("\0".repeat(100), UTF_8)).contains("is not text");
     }
 
     @Test
-    void readsListThatIsLongerThanTheFirstPart() {
+    void readsLongList() {
         String list = "deny = [\n" + "  \"some-client\",\n".repeat(5000) + "]\n";
         assertThat(error(NODE + list + "tyop = 1", UTF_8)).contains(":5006: no setting 'tyop'");
     }
@@ -119,6 +122,7 @@ class ConfigFileTest {
             data = 5                 | must be one string             | data = "DIR"
             data = ["/a", "/b"]      | must be one string             | data = "DIR"
             snapshot-entries = 1e6   | must be an integer             | snapshot-entries = 1000000
+            snapshot-entries = 010   | the number 010 starts with 0   | snapshot-entries = 1000000
             insecure = 1             | '1' is not a valid value       | true or false
             data = "~/raftd"         | does not expand                | write the full path
             data = "/d/$NODE"        | does not expand                | write the full path

@@ -1,6 +1,8 @@
 package io.raftctl.cli.config;
 
-import io.raftctl.cli.config.TomlReader.Statement;
+import io.raftd.files.TomlReader;
+import io.raftd.files.TomlReader.Statement;
+import io.raftd.files.TomlValue;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
 package io.raftctl.cli.config;
 
 import io.raftd.files.FileProblem;
+import io.raftd.files.TomlReader;
+import io.raftd.files.TomlValue;
 import io.raftd.files.TypedPath;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
-package io.raftctl.cli.config;
+package io.raftd.files;
 
-import io.raftd.files.FileProblem;
-import io.raftd.files.TextFile;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
 
@@ -13,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A small TOML parser for the configuration files that raftctl reads. It does not support floats,
- * dates or arrays of tables, because no setting uses them.
+ * A small TOML parser for the configuration files of raftd and raftctl. It does not support dates
+ * or arrays of tables, because no setting uses them.
  *
- * <p>This parser exists to keep start-up fast. Loading the TOML library that the daemon uses would
- * take about as long as a whole {@code raftctl kv get}.
+ * <p>A library would slow down every start of raftctl: tomlj takes 15 ms for two lines even from
+ * the start-up cache, and over 100 ms without it.
  */
-final class TomlReader {
+public final class TomlReader {
     private static final int MAX_DEPTH = 16;
     private static final int END = -1;
 
@@ -30,7 +28,21 @@ final class TomlReader {
     private int line = 1;
 
     /** A table's header or an assignment, with its full key and the offsets of its whole lines. */
-    record Statement(List<String> key, boolean isHeader, int start, int end) {}
+    public record Statement(List<String> key, boolean isHeader, int start, int end) {}
+
+    /** Reports a line that is not TOML. */
+    public static final class SyntaxException extends InvalidInputException {
+        private final int line;
+
+        private SyntaxException(String name, int line, String problem, String next) {
+            super(name + ":" + line + ": " + problem, next);
+            this.line = line;
+        }
+
+        public int line() {
+            return line;
+        }
+    }
 
     private TomlReader(String name, String text) {
         this.name = name;
@@ -41,17 +53,17 @@ final class TomlReader {
      * Parses the text and returns its top-level table. Lines must end with LF. Throws
      * InvalidInputException for the first error.
      */
-    static TomlValue parse(String name, String text) {
+    public static TomlValue parse(String name, String text) {
         return new TomlReader(name, text).document();
     }
 
-    static List<Statement> statements(String name, String text) {
+    public static List<Statement> statements(String name, String text) {
         TomlReader reader = new TomlReader(name, text);
         reader.document();
         return reader.statements;
     }
 
-    static String textOf(Path file) {
+    public static String textOf(Path file) {
         try (TextFile in = new TextFile(new FileInputStream(file.toFile()), file.toString())) {
             return in.readAll();
         } catch (IOException e) {
@@ -62,7 +74,7 @@ final class TomlReader {
     }
 
     private TomlValue document() {
-        TomlValue root = TomlValue.newTable(name);
+        TomlValue root = TomlValue.newTable(name, line);
         TomlValue table = root;
         List<String> header = List.of();
         for (skipLines(); peek() != END; skipLines()) {
@@ -91,7 +103,7 @@ final class TomlReader {
         for (String key : path) {
             TomlValue child = table.get(key);
             if (child == null) {
-                child = TomlValue.newTable(origin(key));
+                child = TomlValue.newTable(origin(key), line);
                 table.table().put(key, child);
             }
             table = child;
@@ -105,14 +117,20 @@ final class TomlReader {
         expect("=");
         skipBlanks();
         String origin = origin(key);
-        if (table.table().put(key, value(origin, depth)) != null) {
-            throw new InvalidInputException(origin + " is already set", "remove one of the lines");
+        TomlValue earlier = table.table().put(key, value(origin, depth));
+        if (earlier != null) {
+            throw new InvalidInputException(
+                    origin + " is already set at line " + earlier.line(),
+                    "remove one of the lines");
         }
     }
 
     private List<String> dottedKey() {
         List<String> path = new ArrayList<>();
         do {
+            if (path.size() == MAX_DEPTH) {
+                throw error("the key is nested too deeply");
+            }
             path.add(key());
         } while (take("."));
         return path;
@@ -130,15 +148,16 @@ final class TomlReader {
             throw error("the value is nested too deeply");
         }
         if (take("{")) {
-            TomlValue table = TomlValue.newTable(origin);
+            TomlValue table = TomlValue.newTable(origin, line);
             for (boolean first = true; hasItem(first, "}"); first = false) {
                 assignment(table, dottedKey(), depth + 1);
             }
             return table;
         }
         int start = at;
+        int firstLine = line;
         Object content = take("[") ? array(origin, depth) : isQuote() ? string() : scalar();
-        return new TomlValue(origin, content, Map.of(), start, at);
+        return new TomlValue(origin, firstLine, content, Map.of(), start, at);
     }
 
     private List<Object> array(String origin, int depth) {
@@ -170,10 +189,18 @@ final class TomlReader {
             return word.equals("true");
         }
         if (word.matches("(?i)true|yes|on|false|no|off")) {
-            throw new InvalidInputException(
-                    origin("the value " + word + " is not valid TOML"),
+            throw new SyntaxException(
+                    name,
+                    line,
+                    "the value " + word + " is not valid TOML",
                     "write " + word.matches("(?i)true|yes|on") + " if the setting is true or false;"
                             + " otherwise write \"" + word + "\"");
+        }
+        if (word.matches("[+-]?0[\\d_].*")) {
+            throw error("the value " + word + " needs quotes");
+        }
+        if (word.matches("[+-]?\\d[\\d_]*(\\.\\d+|(\\.\\d+)?[eE][+-]?\\d+)")) {
+            return Double.valueOf(word.replace("_", ""));
         }
         int radix = word.startsWith("0x")
                 ? 16
@@ -287,22 +314,27 @@ final class TomlReader {
         return name + ":" + line + ": " + key;
     }
 
-    private InvalidInputException error(String problem) {
+    private SyntaxException error(String problem) {
         int c = peek();
         if (c == '\u00a0') {
-            return new InvalidInputException(
-                    origin("the line contains a no-break space"), "type a plain space instead");
+            return new SyntaxException(
+                    name, line, "the line contains a no-break space", "type a plain space instead");
         }
         if (c >= '\u2018' && c <= '\u201f') {
-            return new InvalidInputException(
-                    origin("the line contains curly quotes"), "type straight quotes instead");
+            return new SyntaxException(
+                    name, line, "the line contains curly quotes", "type straight quotes instead");
         }
         if (c > 0x7f && (Character.isSpaceChar(c) || TerminalText.isControl(c))) {
-            return new InvalidInputException(
-                    origin("the line contains the invisible character U+%04X".formatted(c)),
+            return new SyntaxException(
+                    name,
+                    line,
+                    "the line contains the invisible character U+%04X".formatted(c),
                     "type the line again");
         }
-        return new InvalidInputException(
-                origin(problem), "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
+        return new SyntaxException(
+                name,
+                line,
+                problem,
+                "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
     }
 }

@@ -1,10 +1,11 @@
-package io.raftctl.cli.config;
+package io.raftd.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.text.InvalidInputException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tomlj.Toml;
@@ -12,10 +13,7 @@ import org.tomlj.TomlArray;
 import org.tomlj.TomlParseResult;
 import org.tomlj.TomlTable;
 
-/**
- * Checks that raftctl's TOML reader agrees with the TOML library that the daemon uses. The two must
- * agree, because both read the node's configuration file.
- */
+/** Checks that the TOML reader agrees with a TOML library. */
 class TomlReaderTest {
     private static final String SAMPLE = String.join(
             "\n",
@@ -64,6 +62,21 @@ class TomlReaderTest {
                         .isInstanceOf(InvalidInputException.class);
             } else {
                 assertThat(plain(TomlReader.parse("f", text))).as(text).isEqualTo(plain(expected));
+            }
+        }
+    }
+
+    @Test
+    void readsWhatTheLibraryReadsAfterAnyTypo() {
+        for (int at = 0; at < SAMPLE.length(); at++) {
+            for (String typo : List.of("", " ", "\n", "#", "\"", "'", ".", "0")) {
+                String text = SAMPLE.substring(0, at) + typo + SAMPLE.substring(at + 1);
+                TomlParseResult expected = Toml.parse(text);
+                if (!expected.hasErrors()) {
+                    assertThat(plain(TomlReader.parse("f", text)))
+                            .as(text)
+                            .isEqualTo(plain(expected));
+                }
             }
         }
     }

@@ -1,4 +1,4 @@
-package io.raftctl.cli.config;
+package io.raftd.files;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
@@ -16,30 +16,31 @@ import org.jspecify.annotations.Nullable;
  * the line.
  *
  * @param origin the file, line and key, for messages
- * @param content a String, Long, Boolean or list of these; null for a table
+ * @param line the line on which the value starts, counted from 1
+ * @param content a String, Long, Double, Boolean or list of these; null for a table
  * @param children the entries of a table, in the order of the file
  * @param start the offset of the value's first character in the file's text
  * @param end the offset after the value's last character
  */
-record TomlValue(
+public record TomlValue(
         String origin,
+        int line,
         @Nullable Object content,
         Map<String, TomlValue> children,
         int start,
         int end) {
-    static TomlValue newTable(String origin) {
-        return new TomlValue(origin, null, new LinkedHashMap<>(), 0, 0);
+    static TomlValue newTable(String origin, int line) {
+        return new TomlValue(origin, line, null, new LinkedHashMap<>(), 0, 0);
     }
 
-    Map<String, TomlValue> table() {
+    public Map<String, TomlValue> table() {
         if (content != null) {
             throw invalid("must be a table", "start a table with a line such as [contexts.NAME]");
         }
         return children;
     }
 
-    @Nullable
-    TomlValue get(String key) {
+    public @Nullable TomlValue get(String key) {
         return table().get(key);
     }
 
@@ -47,7 +48,7 @@ record TomlValue(
      * Fails if this table has a key that is not in {@code keys}. Without this check, a misspelled
      * key would silently have no effect.
      */
-    void allowOnly(List<String> keys) {
+    public void allowOnly(List<String> keys) {
         for (Map.Entry<String, TomlValue> entry : table().entrySet()) {
             if (!keys.contains(entry.getKey())) {
                 String similar = Spelling.closest(entry.getKey(), keys);
@@ -59,14 +60,14 @@ record TomlValue(
         }
     }
 
-    String text() {
+    public String text() {
         if (content instanceof String text && !text.isEmpty()) {
             return text;
         }
         throw invalid("must be a string that is not empty", "write one value in quotes");
     }
 
-    boolean flag() {
+    public boolean flag() {
         if (content instanceof Boolean flag) {
             return flag;
         }
@@ -74,7 +75,7 @@ record TomlValue(
                 "must be true or false", "write true or false, in lower case and without quotes");
     }
 
-    long count() {
+    public long count() {
         if (content instanceof Long count && count >= 1) {
             return count;
         }
@@ -82,7 +83,7 @@ record TomlValue(
     }
 
     /** Returns the items of an array or of a comma-separated string. */
-    List<String> items() {
+    public List<String> items() {
         if (!(content instanceof List<?> list)) {
             return TypedText.items(text());
         }
@@ -93,7 +94,7 @@ record TomlValue(
         return items;
     }
 
-    InvalidInputException invalid(String problem, String next) {
+    public InvalidInputException invalid(String problem, String next) {
         return new InvalidInputException(origin + " " + problem, next);
     }
 }
