@@ -40,6 +40,6 @@ public final class Main {
     }
 
     private static int run(String... args) {
-        return new CommandRunner(Raftctl::new).run(Console.ofProcess(), Utf8Arguments.asUtf8(args));
+        return new CommandRunner(Raftctl::new).run(Console.ofProcess(), args);
     }
 }

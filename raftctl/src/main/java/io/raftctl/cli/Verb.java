@@ -25,7 +25,7 @@ public abstract class Verb {
         return false;
     }
 
-    /** Returns the user's command that this verb runs. Its words need not be UTF-8. */
+    /** Returns the user's command that this verb runs. */
     protected List<String> userCommand() {
         return List.of();
     }

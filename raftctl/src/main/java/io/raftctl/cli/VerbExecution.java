@@ -6,7 +6,6 @@ import io.raftctl.output.TextStyle;
 import io.raftd.files.ProgramFiles;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-import io.raftd.text.RawBytes;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -88,10 +87,14 @@ final class VerbExecution {
     }
 
     private void prepare(Verb verb) {
-        for (String word : args.subList(0, args.size() - verb.userCommand().size())) {
-            if (RawBytes.occurIn(word)) {
-                throw Failure.usage("an argument is not valid UTF-8")
-                        .withNext("pass a binary value with --file FILE, or on stdin with -");
+        for (String word : args) {
+            // The JVM has replaced the bytes that it could not decode. The shell's lines are exact.
+            if (word.indexOf('\ufffd') >= 0 && !globals.invocation().isNested()) {
+                String next = verb.userCommand().contains(word)
+                        ? "put the command in a script, and run that"
+                        : "pass a binary value with --file FILE, or on stdin with -";
+                throw Failure.usage("an argument is not valid UTF-8, or contains U+FFFD")
+                        .withNext(next);
             }
         }
         if (verb.waitsLong()) {

@@ -7,7 +7,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-import io.raftd.text.RawBytes;
 import io.raftd.text.ShellWord;
 import java.io.File;
 import java.io.IOException;
@@ -58,10 +57,7 @@ public final class ChildCommand {
         this.words = List.copyOf(words);
         this.grace = grace;
         environment = CallerEnvironment.of(globals);
-        // Java cannot name such a file. If it is missing, the shell that starts it says so.
-        if (!RawBytes.occurIn(words.get(0))) {
-            checkProgram(words.get(0));
-        }
+        checkProgram(words.get(0));
         List<String> lacking = Host.LOCAL.lacksForGuard();
         if (!lacking.isEmpty()) {
             throw new Failure(
@@ -118,8 +114,7 @@ public final class ChildCommand {
         // Run the command in a new Unix session, unless it reads from a terminal. A new session has
         // no controlling terminal, and programs such as sudo need that terminal.
         boolean ownSession = input != null || !globals.console().isTerminal("STDIN");
-        ProcessBuilder builder =
-                new ProcessBuilder(ExecLine.of(words, ownSession, environment)).inheritIO();
+        ProcessBuilder builder = new ProcessBuilder(ExecLine.of(words, ownSession)).inheritIO();
         if (input != null) {
             builder.redirectInput(ProcessBuilder.Redirect.PIPE);
         }

@@ -1,11 +1,8 @@
 package io.raftctl.process;
 
-import io.raftd.text.RawBytes;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Builds the command line that starts a user's command as a shell would have started it. Where Java
@@ -17,35 +14,15 @@ final class ExecLine {
             ? ifItRuns("env", "--default-signal=QUIT", "--", "nice", "-n", "0", "--")
             : List.of();
 
-    /** The dot keeps the shell from dropping newlines at the end of a word. */
-    private static final String DECODE = "for _word do shift; case $_word in *\\\\*)"
-            + " _word=$(printf %b. \"$_word\"); _word=${_word%.};; esac;"
-            + " set -- \"$@\" \"$_word\"; done; exec \"$@\"";
-
     private ExecLine() {}
 
-    static List<String> of(List<String> words, boolean ownSession, Map<String, String> variables) {
+    static List<String> of(List<String> words, boolean ownSession) {
         List<String> line = new ArrayList<>(UNBLOCK_QUIT);
         if (ownSession) {
             line.addAll(Host.LOCAL.detached(List.of()));
         }
-        if (words.stream().anyMatch(RawBytes::occurIn)) {
-            // Java can pass only text, so a shell turns escapes back into the bytes.
-            String pwd = variables.containsKey("PWD") ? "" : "unset PWD; ";
-            line.addAll(List.of("/bin/sh", "-c", pwd + DECODE, "raftctl"));
-            words.forEach(word -> line.add(escape(word)));
-        } else {
-            line.addAll(words);
-        }
+        line.addAll(words);
         return line;
-    }
-
-    private static String escape(String word) {
-        StringBuilder escaped = new StringBuilder();
-        for (byte b : RawBytes.encode(word)) {
-            escaped.append(b < 0 || b == '\\' ? "\\0" + Integer.toOctalString(b & 0xff) : (char) b);
-        }
-        return escaped.toString();
     }
 
     /**

@@ -39,8 +39,7 @@ public final class UnguardedCommand {
         Map<String, String> environment = CallerEnvironment.of(globals);
         List<String> redirected = new ArrayList<>(List.of("/bin/sh", "-c", SHELTER, "raftctl"));
         redirected.addAll(words);
-        ProcessBuilder builder =
-                new ProcessBuilder(ExecLine.of(redirected, !terminal, environment)).inheritIO();
+        ProcessBuilder builder = new ProcessBuilder(ExecLine.of(redirected, !terminal)).inheritIO();
         if (!terminal) {
             builder.redirectInput(new File("/dev/null"));
         }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the raftctl commands {@code lock}, {@code elect}, {@code once} and {@code locks} against
@@ -171,6 +172,14 @@ class LockIT {
                 .map(line -> line.split("=", 2)[0])
                 .containsExactlyInAnyOrder("RAFTCTL_LOCK", "RAFTCTL_LOCK_TOKEN", "RAFTCTL_JOB");
         assertThat(cluster.inside("kv", "get", "piped").out()).startsWith("hello");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv put -- k %s", "lock %s -- true", "lock k -- echo %s"})
+    void argumentThatIsNotUtf8IsRefused(String line) throws Exception {
+        String command = "raftctl " + line.formatted("\"$(printf 'a\\377')\"") + " 2>refusal";
+        jobs.assertExit(jobs.execute("sh", "-c", command), 2);
+        assertThat(jobs.lines("refusal").get(0)).contains("an argument is not valid UTF-8");
     }
 
     @ParameterizedTest

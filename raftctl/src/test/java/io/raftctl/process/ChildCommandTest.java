@@ -1,6 +1,5 @@
 package io.raftctl.process;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.process.ChildCommand.Result;
-import io.raftd.text.RawBytes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,16 +63,14 @@ class ChildCommandTest {
     }
 
     @Test
-    void commandGetsItsArgumentsByteForByte() throws Exception {
-        byte[] word = {'-', (byte) 0xfc, '\\', 'c', (byte) 0xc3, (byte) 0xa9, '7', '%', '\n'};
+    void commandGetsItsArgumentsUnchanged() throws Exception {
         String script = "printf '%s|' \"$@\" >" + directory + "/words";
-        String raw = RawBytes.decode(ByteBuffer.wrap(word));
-        assertThat(start(LONG, List.of("sh", "-c", script, "-", raw, "", "a\\n *"))
+        String word = "-\\c7%\n";
+        assertThat(start(LONG, List.of("sh", "-c", script, "-", word, "", "a\\n *"))
                         .get()
                         .status())
                 .isZero();
-        assertThat(Files.readString(directory.resolve("words"), ISO_8859_1))
-                .isEqualTo(new String(word, ISO_8859_1) + "||a\\n *|");
+        assertThat(Files.readString(directory.resolve("words"))).isEqualTo(word + "||a\\n *|");
     }
 
     @Test

@@ -231,6 +231,12 @@ class ScriptRunnerTest {
         assertThat(store).hasSize(1);
     }
 
+    @Test
+    void lineMayContainTheReplacementCharacter() throws IOException {
+        Path file = Files.writeString(dir.resolve("seed"), "kv put a \ufffd\nkv get a\n");
+        assertThat(cluster.cli().run("shell", file.toString()).out()).isEqualTo("1\n\ufffd\n");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void resultDoesNotDependOnHowScriptWasSaved(String charset) throws IOException {
