@@ -94,9 +94,9 @@ start_nodes() {
 # Prints the verbs of the training run, which ends at the first that fails. The recorded node
 # leads first and follows later. Only a build adds load, whose profiles let a node reach its full
 # speed sooner: an installation must not take the processor and the disk from a node that runs on
-# the same machine.
+# the same machine. The accent makes a table load JLine's widths.
 training_verbs() {
-    printf '%s\n' 'wait leader --timeout 30s' 'leader transfer r0' 'kv put key value' \
+    printf '%s\n' 'wait leader --timeout 30s' 'leader transfer r0' 'kv put key café' \
         "member add r2 $third" 'member remove r2 --dry-run' 'member list' \
         'kv get key' "kv get key --tls '$work/pki/admin'" 'kv scan' status elections 'log show' \
         'snapshot take' 'snapshot list' "snapshot save '$work/backup.snap'" 'kv del key' \

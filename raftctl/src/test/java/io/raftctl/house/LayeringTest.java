@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaModifier.SYNCHRONIZED;
 import static com.tngtech.archunit.core.domain.JavaModifier.VOLATILE;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
@@ -323,7 +324,11 @@ class LayeringTest {
                             RECOVER,
                             IMPORT)),
             Map.entry("com.google.gson", in(ETCD, OUTPUT)),
-            Map.entry("org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class))),
+            Map.entry(
+                    "org.jline",
+                    in(SHELL, DASHBOARD_UI)
+                            .or(belongToAnyOf(SystemTerminal.class))
+                            .or(simpleName("DisplayWidth"))),
             Map.entry("com.googlecode.lanterna", in(DASHBOARD_UI)),
             Map.entry("com.sun.jna", in(HOST)),
             Map.entry("at.favre.lib", in(SECURITY)),

@@ -79,7 +79,8 @@ class TableTest {
     void measuresWidthInTerminalColumns() {
         assertThat(render(table(false, false, false), List.of(new Pet("🦔", 4), new Pet("ox", 4))))
                 .isEqualTo("🦔  4  short\nox  4  short\n");
-        assertThat(List.of("猫", "한", "Ａ", "✅", "e\u0301e", "👩\u200d💻", "👍🏽", "ｶﾅ", "→ü"))
+        assertThat(List.of(
+                        "猫", "한", "Ａ", "✅", "e\u0301e", "👩\u200d💻", "👍🏽", "🇩🇪", "ｶﾅ", "→ü"))
                 .allSatisfy(text -> assertThat(DisplayWidth.of(text)).as(text).isEqualTo(2));
         assertThat(Text.start("猫".repeat(21))).isEqualTo("猫".repeat(20) + "...");
     }
