@@ -59,7 +59,7 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
-      <!-- Only the shell and the dashboard may load JLine. -->
+      <!-- Only the shell, the dashboard and tables with text beyond ASCII may load JLine. -->
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
     </dependency>
@@ -157,7 +157,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>HdrHistogram,jline,lanterna</excludeArtifactIds>
+              <excludeArtifactIds>jline,lanterna</excludeArtifactIds>
               <outputProperty>raftd.classpath</outputProperty>
             </configuration>
           </execution>

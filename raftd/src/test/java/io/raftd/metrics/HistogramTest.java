@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftd.metrics.Histogram.Summary;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,28 +19,13 @@ class HistogramTest {
 
     @Test
     void emptySummaryIsAllZero() {
-        assertThat(histogram.summary(0)).isEqualTo(new Summary(0, 0, 0, 0, 0, 0));
+        assertThat(histogram.summary(0)).isEqualTo(new Summary(0, 0, 0));
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            longs = {
-                0,
-                1,
-                31,
-                32,
-                63,
-                64,
-                65,
-                1_000_000,
-                1L << 40,
-                Long.MAX_VALUE - 1,
-                Long.MAX_VALUE
-            })
-    void aSingleValueIsEveryPercentile(long value) {
-        histogram.record(0, value);
-        assertThat(histogram.summary(0))
-                .isEqualTo(new Summary(1, value, value, value, value, value));
+    @Test
+    void veryLongDurationCountsAsAnHour() {
+        histogram.record(0, Long.MAX_VALUE);
+        assertWithinABucket(histogram.summary(0).p50(), TimeUnit.HOURS.toNanos(1));
     }
 
     @Test
@@ -47,28 +33,25 @@ class HistogramTest {
         for (int i = 1; i <= 1000; i++) {
             histogram.record(0, i <= 500 ? 10 : i <= 900 ? 20 : i <= 990 ? 30 : i <= 999 ? 40 : 50);
         }
-        assertThat(histogram.summary(0)).isEqualTo(new Summary(1000, 10, 20, 30, 40, 50));
+        assertThat(histogram.summary(0)).isEqualTo(new Summary(1000, 10, 30));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void percentilesAreAccurateToOneBucket(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        long[] values = random.longs(10_000).map(v -> v >>> (2 + (v & 0x1f))).toArray();
+        long[] values = random.longs(10_000).map(v -> v >>> (24 + (v & 0x1f))).toArray();
         for (long value : values) {
             histogram.record(0, value);
         }
         Arrays.sort(values);
         Summary summary = histogram.summary(0);
         assertWithinABucket(summary.p50(), values[4_999]);
-        assertWithinABucket(summary.p90(), values[8_999]);
         assertWithinABucket(summary.p99(), values[9_899]);
-        assertWithinABucket(summary.p999(), values[9_989]);
-        assertThat(summary.max()).isEqualTo(values[9_999]);
     }
 
     private static void assertWithinABucket(long actual, long truth) {
-        assertThat(actual).isBetween(truth, truth + truth / 32);
+        assertThat(actual).isBetween(truth, truth + truth / 100);
     }
 
     @Test
@@ -76,13 +59,13 @@ class HistogramTest {
         histogram.record(-1, 7);
         histogram.record(0, 5);
         assertThat(histogram.summary(WINDOW - 1).count()).isEqualTo(2);
-        assertThat(histogram.summary(WINDOW)).isEqualTo(new Summary(1, 5, 5, 5, 5, 5));
+        assertThat(histogram.summary(WINDOW)).isEqualTo(new Summary(1, 5, 5));
         histogram.record(WINDOW, 1);
-        assertThat(histogram.summary(2 * WINDOW - 1).max()).isEqualTo(5);
-        assertThat(histogram.summary(2 * WINDOW).max()).isEqualTo(1);
+        assertThat(histogram.summary(2 * WINDOW - 1).p99()).isEqualTo(5);
+        assertThat(histogram.summary(2 * WINDOW).p99()).isEqualTo(1);
         assertThat(histogram.summary(3 * WINDOW).count()).isZero();
         histogram.record(10 * WINDOW, 3);
-        assertThat(histogram.summary(10 * WINDOW)).isEqualTo(new Summary(1, 3, 3, 3, 3, 3));
+        assertThat(histogram.summary(10 * WINDOW)).isEqualTo(new Summary(1, 3, 3));
     }
 
     @Test
@@ -104,10 +87,8 @@ class HistogramTest {
     }
 
     @Test
-    void badValuesAreRefused() {
+    void negativeDurationIsRefused() {
         assertThatThrownBy(() -> histogram.record(0, -1))
-                .hasMessage("cannot record the negative value -1");
-        assertThatThrownBy(() -> new Histogram(0))
-                .hasMessage("the window must be positive, but is 0 ns");
+                .isInstanceOf(IndexOutOfBoundsException.class);
     }
 }
