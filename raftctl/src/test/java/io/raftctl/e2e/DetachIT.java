@@ -153,7 +153,7 @@ class DetachIT extends ScriptedNode {
                 + " find n1 -mindepth 1 ! -name 'raftd.log*' -delete; ";
 
         assertThat(succeed(wipe + node + " check").out()).contains("n1 is empty");
-        assertThat(succeed(node + " --detach").out()).contains("cluster=none");
+        assertThat(succeed(node + " --detach; raftctl kv count").out()).endsWith("\n0\n");
         stop();
         succeed(wipe + "raftctl snapshot restore backup.snap --data-dir n1 --id n1 --yes --listen "
                 + address);

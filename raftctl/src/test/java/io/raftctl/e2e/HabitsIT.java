@@ -60,7 +60,7 @@ class HabitsIT {
         assertThat(terminal.run("log", "show", "--last", "10").out()).contains("put key");
         assertThat(out("events n2 --type config_changed -n 1 --no-headers"))
                 .hasLineCount(1)
-                .contains(" n2 ", "feature level raised to");
+                .contains(" n2 ", "voters n1 n2");
     }
 
     @Test

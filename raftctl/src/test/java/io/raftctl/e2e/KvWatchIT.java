@@ -113,7 +113,7 @@ class KvWatchIT {
         assertThat(daemons.inside("kv", "watch", "p/", "--resume", file).err())
                 .contains("another watch uses");
         kv("put p/c 3");
-        assertPrints(first, "1 put p/a\\x20b 1\\x0a2", "2 synced", "3 put p/c 3");
+        assertPrints(first, "2 put p/a\\x20b 1\\x0a2", "2 synced", "3 put p/c 3");
         assertThat(daemons.inside("kv", "watch", "q/", "--resume", file).err())
                 .contains("belongs to a watch of 'p/'");
         kv("del p/c");

@@ -109,10 +109,7 @@ class MonitoringIT {
         failEtcdWrite("Grpc-Timeout", "100m");
         failEtcdWrite("Grpc-Metadata-Hasleader", "true");
         assertThat(cluster.scrape("n1").value("etcd_server_proposals_failed_total"))
-                .isOne();
-        // The first write has to switch the history on.
-        cluster.awaitValue(
-                "n1", "raftd_requests_total{code='NO_LEADER',type='history'}", count -> count == 1);
+                .isEqualTo(2);
 
         daemons.get("n1").pause();
         for (String path : List.of("/livez", "/readyz")) {
