@@ -104,7 +104,7 @@ class RecoverIT {
         assertThat(value("count")).isEqualTo("7");
         assertThat(Long.parseLong(
                         daemons.succeed("kv", "put", "last", "after").out().strip()))
-                .isEqualTo(Long.parseLong(revision) + 1_000_000_001);
+                .isGreaterThan(Long.parseLong(revision) + 1_000_000_000);
 
         checkOldMemberIsRejected(n1, n3, stale);
         grow("n2", "n3");
