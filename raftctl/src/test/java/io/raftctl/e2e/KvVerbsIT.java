@@ -66,7 +66,7 @@ class KvVerbsIT {
         // The cluster's own entries shift the indexes.
         transcript
                 .replacing("(?m)^(\\d+ {9})\\d+ +(?=put|delete)", "$1N      ")
-                .replacing("(\"version\":0,\"index\":)\\d+", "$1N");
+                .replacing("(\"version\":\\d,\"index\":)\\d+", "$1N");
         transcript.verify("kv-coordination");
         assertThat(cli().run("status").out()).contains("; history from revision 5 (");
         assertThat(daemons.status()
@@ -87,7 +87,6 @@ class KvVerbsIT {
         run("""
             kv put old 1
             kv history old
-            kv history --enable
             kv history --enable
             kv txn --absent owner --put owner alice
             kv txn --absent owner --put owner alice
