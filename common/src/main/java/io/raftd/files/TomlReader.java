@@ -105,6 +105,8 @@ public final class TomlReader {
             if (child == null) {
                 child = TomlValue.newTable(origin(key), line);
                 table.table().put(key, child);
+            } else if (child.content() != null) {
+                throw alreadySet(origin(key), child);
             }
             table = child;
         }
@@ -119,10 +121,13 @@ public final class TomlReader {
         String origin = origin(key);
         TomlValue earlier = table.table().put(key, value(origin, depth));
         if (earlier != null) {
-            throw new InvalidInputException(
-                    origin + " is already set at line " + earlier.line(),
-                    "remove one of the lines");
+            throw alreadySet(origin, earlier);
         }
+    }
+
+    private static InvalidInputException alreadySet(String origin, TomlValue earlier) {
+        return new InvalidInputException(
+                origin + " is already set at line " + earlier.line(), "remove one of the lines");
     }
 
     private List<String> dottedKey() {
@@ -161,6 +166,25 @@ public final class TomlReader {
     }
 
     private List<Object> array(String origin, int depth) {
+        int firstLine = line;
+        try {
+            return items(origin, depth);
+        } catch (SyntaxException e) {
+            if (line > firstLine && (peek() == END || isAtStatement())) {
+                throw new InvalidInputException(
+                        origin + " has a list that is not closed", "add ] after its last item");
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether the current line looks like an assignment or a table's header. */
+    private boolean isAtStatement() {
+        String rest = text.substring(text.lastIndexOf('\n', at - 1) + 1);
+        return rest.matches("(?s)[ \t]*([\\w.-]+( +=|=[\"'\\[])|\\[[\\w.]+]).*");
+    }
+
+    private List<Object> items(String origin, int depth) {
         List<Object> items = new ArrayList<>();
         while (hasItem(items.isEmpty(), "]")) {
             Object item = value(origin, depth + 1).content();
@@ -240,7 +264,7 @@ public final class TomlReader {
             char c = next();
             if (c != '\\' || quote.equals("'")) {
                 value.append(c);
-            } else if (multiline && Character.isWhitespace(peek())) {
+            } else if (multiline && isAtLineEnd()) {
                 while (Character.isWhitespace(peek())) {
                     next();
                 }
@@ -249,6 +273,14 @@ public final class TomlReader {
             }
         }
         return value.toString();
+    }
+
+    private boolean isAtLineEnd() {
+        int end = at;
+        while (text.startsWith(" ", end) || text.startsWith("\t", end)) {
+            end++;
+        }
+        return text.startsWith("\n", end);
     }
 
     private String escape() {
@@ -278,8 +310,9 @@ public final class TomlReader {
         }
     }
 
+    /** Also skips whitespace that TOML forbids, such as a form feed, because it changes nothing. */
     private void skipLines() {
-        for (skipBlanks(); peek() == '\n'; skipBlanks()) {
+        for (skipBlanks(); Character.isWhitespace(peek()); skipBlanks()) {
             next();
         }
     }

@@ -87,6 +87,25 @@ class ConfigFileTest {
         assertThat(error(NODE + list + "tyop = 1", UTF_8)).contains(":5006: no setting 'tyop'");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            tls = '/a'~tls.ca = '/b'      | :2: tls is already set at line 1
+            tls = '/a'~[tls]              | :2: tls is already set at line 1
+            join = ['a:1'~id = 'n1'       | :1: join has a list that is not closed
+            deny = [~'a',~~[roles]        | :1: deny has a list that is not closed
+            deny = [~'a'                  | :1: deny has a list that is not closed
+            deny = [~'CN=a'~'CN=b'~]      | :3: invalid TOML: 'CN=b'
+            deny = [~CN=a,~]              | :2: invalid TOML: CN=a,
+            """)
+    void blamesTheLineThatIsWrong(String lines, String error) {
+        assertThat(error(lines.replace('~', '\n'), UTF_8)).contains(error);
+    }
+
+    @Test
+    void skipsAnyWhitespaceBetweenSettings() throws IOException {
+        assertThat(read("\f\n\u3000# a comment\n" + NODE, UTF_8)).isEqualTo(read(NODE, UTF_8));
+    }
+
     @Test
     void takesExistingDirectoryLiterally() throws IOException {
         Path data = Files.createDirectory(directory.resolve("$HOME "));
@@ -123,6 +142,7 @@ class ConfigFileTest {
             data = ["/a", "/b"]      | must be one string             | data = "DIR"
             snapshot-entries = 1e6   | must be an integer             | snapshot-entries = 1000000
             snapshot-entries = 010   | the number 010 starts with 0   | snapshot-entries = 1000000
+            data = \"""/a\\ b\"""     | has a backslash                | data = "DIR"
             insecure = 1             | '1' is not a valid value       | true or false
             data = "~/raftd"         | does not expand                | write the full path
             data = "/d/$NODE"        | does not expand                | write the full path
