@@ -122,7 +122,12 @@ final class NodeMetrics {
         out.histogram(Metric.RAFTD_FSYNC_SECONDS, sample.totals().fsyncs());
         out.gauge(Metric.RAFTD_DISK_FREE_BYTES, status.getDiskFreeBytes());
         out.gauge(Metric.RAFTD_DISK_NEEDED_BYTES, DiskHeadroom.of(status).neededBytes());
-        out.gauge(Metric.RAFTD_DISK_ROOM_BYTES, status.getDiskUsage().getRoomBytes());
+        // A node without a cluster has measured nothing, and 0 would look like a disk that fills.
+        out.gauge(
+                Metric.RAFTD_DISK_ROOM_BYTES,
+                status.hasDiskUsage()
+                        ? status.getDiskUsage().getRoomBytes()
+                        : status.getDiskFreeBytes());
         out.gauge(Metric.RAFTD_LOG_BYTES, status.getLogBytes());
         ArchiveUsage archive = status.getArchive();
         out.gauge(Metric.RAFTD_ARCHIVE_BYTES, archive.getBytes());
