@@ -44,35 +44,34 @@ class SmallDiskIT {
 
     @Test
     void writesOutlastTheDisk() throws Exception {
-        start(1, 1, 250, true);
+        start(1, 1, 250);
         overwrite(25, LARGE, 500);
     }
 
     @Tag("gate")
     @ParameterizedTest
     @CsvSource({
-        // nodes, disks, MiB of each disk, MiB of data, bytes of a value, history
-        "3, 1, 250, 8, 65536, true",
-        "1, 1, 250, 25, 1048576, true",
-        "3, 3, 250, 25, 1048576, false",
-        "1, 1, 250, 25, 1024, false",
-        "1, 1, 800, 80, 65536, true",
-        "3, 3, 250, 25, 4096, true"
+        // nodes, disks, MiB of each disk, MiB of data, bytes of a value
+        "3, 1, 250, 8, 65536",
+        "1, 1, 250, 25, 1048576",
+        "3, 3, 250, 25, 1048576",
+        "1, 1, 250, 25, 1024",
+        "1, 1, 800, 80, 65536",
+        "3, 3, 250, 25, 4096"
     })
     void writesGoOnForTenTimesTheDisk(
-            int nodes, int disks, int diskMib, int dataMib, int valueBytes, boolean history)
-            throws Exception {
-        start(nodes, disks, diskMib, history);
+            int nodes, int disks, int diskMib, int dataMib, int valueBytes) throws Exception {
+        start(nodes, disks, diskMib);
         overwrite(dataMib, valueBytes, 10 * diskMib);
     }
 
     @Tag("gate")
     @ParameterizedTest
-    @CsvSource({"false, archive", "true, history"})
-    void ownFilesGiveWayWhenAnotherProgramFillsTheDisk(boolean history, String files)
+    @CsvSource({"archive, 330", "history, 240"})
+    void ownFilesGiveWayWhenAnotherProgramFillsTheDisk(String files, int writtenMib)
             throws Exception {
-        start(1, 1, 1500, history);
-        overwrite(10, LARGE, history ? 240 : 330);
+        start(1, 1, 1500);
+        overwrite(10, LARGE, writtenMib);
         // The archive gets its files only after a snapshot, which runs in the background.
         await().atMost(ProcessCluster.BOUND).until(() -> size(files) > 150 * MIB);
 
@@ -86,7 +85,7 @@ class SmallDiskIT {
     @Tag("gate")
     @Test
     void nodeOutlivesTheLastInode() throws Exception {
-        start(1, 1, 1500, false);
+        start(1, 1, 1500);
         Path disk = cluster.directory().resolve("disk0");
         await().atMost(ProcessCluster.BOUND).until(() -> Files.exists(disk.resolve("n1/commit")));
         volumes.get(0).remount("nr_inodes=100");
@@ -95,8 +94,8 @@ class SmallDiskIT {
                 Files.createFile(disk.resolve("other" + i));
             }
         });
-        // A higher feature level needs a new identity file.
-        cluster.look("kv", "history", "--enable");
+        // A snapshot needs a new file.
+        assertThat(cluster.ctl("snapshot", "take").exit()).isNotZero();
         volumes.get(0).remount("nr_inodes=1000");
         cluster.awaitHealthy();
         cluster.look("kv", "put", "k", "v");
@@ -106,7 +105,7 @@ class SmallDiskIT {
     @Test
     void writesOutlastAQuotaThatStatfsHides() throws Exception {
         library = Shims.compile("hidden-quota", cluster.directory());
-        start(1, 1, 250, true);
+        start(1, 1, 250);
         NumberedKeys keys = new NumberedKeys(cluster, "k/", LARGE);
         for (int written = 0; written < 750; written += 5) {
             await().atMost(ProcessCluster.BOUND)
@@ -134,7 +133,7 @@ class SmallDiskIT {
     @Tag("gate")
     @Test
     void recoveryWithoutSpaceForTheLogOfAnotherDiskChangesNothing() throws Exception {
-        start(2, 2, 100, false);
+        start(2, 2, 100);
         cluster.nodes().forEach(id -> cluster.get(id).stop());
         Path data = cluster.get("n1").data();
         Path log = cluster.directory().resolve("log");
@@ -157,7 +156,7 @@ class SmallDiskIT {
         return disk.getAsJsonObject(files).get("sizeBytes").getAsLong();
     }
 
-    private void start(int nodes, int disks, int diskMib, boolean history) throws Exception {
+    private void start(int nodes, int disks, int diskMib) throws Exception {
         TestHost.needsMounts();
         for (int i = 0; i < nodes; i++) {
             Path disk = cluster.directory().resolve("disk" + i % disks);
@@ -171,9 +170,6 @@ class SmallDiskIT {
         }
         cluster.bootstrap(nodes, node -> node.setVariable("LD_PRELOAD", library));
         cluster.awaitHealthy();
-        if (history) {
-            cluster.look("kv", "history", "--enable");
-        }
     }
 
     /** Overwrites the same keys as fast as it can, and watches the cluster's health meanwhile. */

@@ -293,7 +293,7 @@ class UndoIT {
     }
 
     @Test
-    void reversesARestoreAndAWriteOfTheFirstFeatureLevel() {
+    void reversesARestoreAndAWrite() {
         daemons.bootstrap(1);
         daemons.awaitHealthy();
         String backup = temp.resolve("old.snap").toString();
@@ -307,7 +307,6 @@ class UndoIT {
         String put = newestIndex(daemons, "app/c");
         assertThat(daemons.succeed("undo", put, "--dry-run").out())
                 .contains("changed 1 key", "~ app/c");
-        assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(1);
         daemons.look("undo", put, "--yes");
         daemons.look("snapshot", "restore", backup, "--yes");
 
