@@ -153,7 +153,8 @@ class DetachIT extends ScriptedNode {
                 + " find n1 -mindepth 1 ! -name 'raftd.log*' -delete; ";
 
         assertThat(succeed(wipe + node + " check").out()).contains("n1 is empty");
-        assertThat(succeed(node + " --detach; raftctl kv count").out()).endsWith("\n0\n");
+        assertThat(run(node + " --detach && raftctl kv get key --timeout 50s").exit())
+                .isEqualTo(7);
         stop();
         succeed(wipe + "raftctl snapshot restore backup.snap --data-dir n1 --id n1 --yes --listen "
                 + address);

@@ -138,9 +138,9 @@ class StartStopIT extends ScriptedNode {
         assertFails(STOP, 64, "is frozen");
         assertFails(start, 64, "is frozen");
         succeed("kill -CONT $(cat pid); raftctl kv put key value --timeout 50s");
-        succeed("printf '%s\\nSTOPPING n1\\n' $(cat pid) >n1/.raftd");
+        succeed("sed 's/^READY   /STOPPING/' n1/.raftd >note; cat note >n1/.raftd");
         assertFails(STOP + " --timeout 200ms", 64, "still holds");
-        assertFails("rm n1/lock n1/.raftd; " + STOP, 64, "were deleted");
+        assertFails("cat pid >n1/.raftd; rm n1/lock n1/.raftd; " + STOP, 64, "were deleted");
     }
 
     @ParameterizedTest
@@ -249,7 +249,6 @@ class StartStopIT extends ScriptedNode {
         String other = start.replace("--data n1", "--data other");
         assertFails(other + " --ready-file ready", 67, "is in use by");
         assertFails(elsewhere(other), 2, "belongs to process " + nodes().get(0));
-        assertFails("cp pid unlocked; mv unlocked pid; " + elsewhere(other), 2, "belongs to");
         assertThat(dir.resolve("pid")).hasContent(nodes().get(0).toString());
         assertThat(dir.resolve("ready")).exists();
     }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,9 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Starts a node on a directory whose history has files and an index, in each format that a release
  * has written. The script {@code make-large} beside the samples says what they hold.
  */
+@ExtendWith(StoredPorts.class)
 class StoredHistoryIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int PORT = 27901;
+    private static final int PORT = StoredPorts.FIRST;
     private static final int KEYS = 20;
     private static final String PADDING = "x".repeat(64 << 10);
 
