@@ -46,9 +46,7 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
                 "",
                 "Cost: if the leader dies, no new leader is elected until the lease"
                         + " expires, even if the voters see that the old leader's process is"
-                        + " gone. Also, once you have turned the read lease on, you cannot"
-                        + " downgrade to a version of raftd without this feature. The setting is"
-                        + " stored in a log entry that such a version cannot read.");
+                        + " gone.");
         syntax.option("--duration")
                 .label("DURATION")
                 .about("length of the lease, from 10ms to 10m (default 1s)")
