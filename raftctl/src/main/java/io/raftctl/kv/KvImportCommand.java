@@ -80,7 +80,11 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             if (file.expired() > 0) {
                 globals().say("Left out " + Phrases.count(file.expired(), "expired key"));
             } else if (file.keys() == 0) {
-                globals().say(input.name() + " is empty, so there is nothing to import");
+                // A killed export leaves the same input as one without keys, so this is no error.
+                globals().warn(input.name() + " is empty, so there is nothing to import");
+                if (InputFile.isStream(path)) {
+                    globals().say("If you expected keys, check the command that feeds the pipe");
+                }
             }
             Pass planned = new Pass(client);
             planned.run(file, "Comparing", changes -> {});

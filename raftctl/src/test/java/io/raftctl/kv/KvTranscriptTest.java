@@ -88,6 +88,8 @@ class KvTranscriptTest {
                 List.of("[" + line + "]", line + ",", line.replace("}", ", }"), "{\n}")) {
             transcript.run(cluster.cli().stdin(file), "kv", "import", "-");
         }
+        transcript.run(cluster.cli().stdin(""), "kv", "import", "-");
+        transcript.run(cluster.cli().stdin(""), "kv", "import", "-q");
         transcript.verify("kv-slips");
     }
 
