@@ -88,6 +88,9 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
             KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
 
             ClusterView view = probe.view(Inquiry.STATUS);
+            if (revisions == null && keepsHistory(view) && !globals().format().isJson()) {
+                pointOutRevision(probe, given);
+            }
             IndexRange range = revisions == null
                     ? given
                     : Revisions.entries(globals(), probe, keepsHistory(view), given);
@@ -131,6 +134,16 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
                                 Step.of("find the entry:").command("log", "show", "--since", "15m"))
                 : Failure.usage("INDEX cannot be used with --revision")
                         .withNext("omit one of them");
+    }
+
+    /** An operator may have taken the number from {@code kv put}, which prints a revision. */
+    private void pointOutRevision(ClusterProbe probe, IndexRange given) {
+        long index = new History(probe.client()).indexOf(given.to());
+        if (index > 0 && index != given.to()) {
+            globals()
+                    .say("Taking " + given + " as an index; for a revision, as kv put prints it,"
+                            + " write --revision " + given);
+        }
     }
 
     private static boolean keepsHistory(ClusterView view) {

@@ -149,23 +149,27 @@ class UndoIT {
     }
 
     @Test
-    void undoesARevisionWithAndWithoutTheHistory() {
+    void undoesARevision() {
         daemons.bootstrap(1);
         daemons.awaitHealthy();
         for (String key : List.of("a", "b", "c", "d")) {
             daemons.look("kv", "put", key, "wrong");
         }
         daemons.look("snapshot", "take");
-        assertThat(daemons.inside("undo", "--revision", "2..3", "--dry-run").out())
-                .contains("(revision 2..3)", "\n  - b  - c\n");
-        assertThat(daemons.inside("undo", "--revision", "4", "--yes").err()).contains("\n  - d\n");
+        assertThat(daemons.inside("undo", "--revision", "3..4", "--dry-run").out())
+                .contains("(revision 3..4)", "\n  - b  - c\n");
+        assertThat(daemons.inside("undo", "4", "--dry-run").err()).contains("write --revision 4");
+        assertThat(daemons.inside("undo", newestIndex(daemons, "d"), "--dry-run")
+                        .err())
+                .isEmpty();
+        assertThat(daemons.inside("undo", "--revision", "5", "--yes").err()).contains("\n  - d\n");
         JsonObject undo = newest(daemons, "--prefix", "d");
         assertThat(undo.get("description").getAsString()).isEqualTo("txn: del d (conditional)");
         assertThat(undo.get("summary").getAsString()).isEqualTo("txn: a nested txn");
 
         JsonObject change = daemons.look("kv", "history", "d")
                 .getAsJsonArray("changes")
-                .get(0)
+                .get(1)
                 .getAsJsonObject();
         assertThat(change.get("index")).isEqualTo(undo.get("index"));
         assertThat(daemons.look("undo", "--revision", change.get("revision").getAsString(), "--yes")
