@@ -584,6 +584,10 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private String cause(Peer peer) {
+        if (peer.tooOld && result.code() == ErrorCode.MISMATCH) {
+            // The outcome's message has the release and the way out.
+            return "its release is too old";
+        }
         boolean redialling = at(peer).refusalsAtRedial > 0 && peer.failures == 0;
         if (peer.state != LinkState.OPEN && !redialling) {
             return peer.cause().toString();

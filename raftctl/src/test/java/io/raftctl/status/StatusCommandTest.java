@@ -356,6 +356,9 @@ class StatusCommandTest {
         Result result = cluster.cli().run(command.split(" "));
         assertThat(result.exit()).as(result.toString()).isEqualTo(exit);
         assertThat(result.err()).contains("runs raftd 1.3", "upgrade all nodes to 1.4.0 first");
+        if (command.startsWith("kv")) {
+            assertThat(result.err()).containsOnlyOnce("upgrade all nodes");
+        }
     }
 
     @Test
