@@ -41,6 +41,7 @@ public final class AsyncClient implements Executor, Closeable {
     final RoutingTable routes;
     final RequestPipeline pipeline;
     private final ClientEngine engine;
+    private final ClusterMemory memory;
     private final Duration timeout;
     private final Thread thread = new Thread(this::run, "raftd-client");
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -82,6 +83,7 @@ public final class AsyncClient implements Executor, Closeable {
     /** Creates a client. The parameters are those of {@link ClusterClient}. */
     public AsyncClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
         engine = new ClientEngine(options, only, memory, TcpStream.FACTORY);
+        this.memory = memory;
         routes = engine.routes();
         pipeline = engine.newPipeline();
         timeout = options.timeout();
@@ -176,6 +178,7 @@ public final class AsyncClient implements Executor, Closeable {
     void submit(PendingCall call, Runnable then) {
         call.whenFinished = () -> execute(() -> {
             pipeline.release(call, System.nanoTime());
+            memory.remember(routes);
             then.run();
         });
         execute(() -> {

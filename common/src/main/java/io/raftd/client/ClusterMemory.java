@@ -27,6 +27,11 @@ public final class ClusterMemory {
         return memory;
     }
 
+    /** Returns the members' addresses, or none before a client has finished a request. */
+    public synchronized List<Endpoint> members() {
+        return members;
+    }
+
     /**
      * Creates a routing table for the cluster with the id {@code required}. An empty id selects the
      * remembered cluster.

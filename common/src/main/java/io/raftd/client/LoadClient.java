@@ -3,6 +3,7 @@ package io.raftd.client;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.Fence;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoadClient implements Closeable {
     private final List<PinnedConnection> pinned = new ArrayList<>();
     private final ClientEngine engine;
+    private @Nullable Fence fence;
 
     /** Selects the nodes to connect to. */
     public enum Aim {
@@ -58,10 +60,19 @@ public final class LoadClient implements Closeable {
         }
     }
 
+    /** Makes all later puts depend on a lock. */
+    public void fence(Fence with) {
+        fence = with;
+    }
+
     /** Sets a key's value over the given connection. Connections are numbered from 0. */
     public void put(int connection, ByteString key, byte[] value, Completion completion) {
         Put put = Put.newBuilder().setKey(key).build();
-        pinned.get(connection).submit(Request.newBuilder().setPut(put), value, completion, now());
+        Request.Builder request = Request.newBuilder().setPut(put);
+        if (fence != null) {
+            request.setFence(fence);
+        }
+        pinned.get(connection).submit(request, value, completion, now());
     }
 
     /** Reads a key over the given connection, linearizably unless {@code stale} is set. */

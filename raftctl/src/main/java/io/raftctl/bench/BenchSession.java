@@ -10,6 +10,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Fence;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class BenchSession {
     private final Supplier<Globals> globals;
     private final List<LoadRun> runs = new ArrayList<>();
     private @Nullable UUID cluster;
+    private @Nullable Fence fence;
     private int keys;
     private boolean keep;
     private boolean emptyValues;
@@ -46,7 +48,7 @@ final class BenchSession {
      * method only from the benchmark that is passed to {@link #run}.
      */
     LoadRun newRun(int keyCount, int size) {
-        LoadRun run = new LoadRun(globals.get(), reach(), cluster, keyCount, size, keep);
+        LoadRun run = new LoadRun(globals.get(), reach(), cluster, fence, keyCount, size, keep);
         runs.add(run);
         return run;
     }
@@ -66,6 +68,7 @@ final class BenchSession {
             Failure.check(client.barrier());
             cluster = client.cluster();
             globals.get().fence().check(client);
+            fence = globals.get().fence().at(client);
             StoredKeys stored = new StoredKeys(client, keys);
             stored.checkUnused(emptyValues);
             stored.checkOneCluster();

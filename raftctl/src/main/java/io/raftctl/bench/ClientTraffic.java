@@ -6,10 +6,13 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.LoadClient;
 import io.raftd.client.LoadClient.Aim;
 import io.raftd.client.LoadClient.Completion;
+import io.raftd.protocol.wire.Fence;
+import io.raftd.protocol.wire.Rejection;
 import java.io.Closeable;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,11 @@ final class ClientTraffic implements Traffic, Closeable {
     private final AtomicLong wakeAt = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean closed;
 
+    /** Makes the error for a lost lock. It is null unless the puts are fenced. */
+    private @Nullable Supplier<Failure> lockLost;
+
+    private boolean refused;
+
     ClientTraffic(ClientOptions options, int connections, Aim aim) {
         this(options, null, connections, aim);
     }
@@ -36,6 +44,12 @@ final class ClientTraffic implements Traffic, Closeable {
         client = new LoadClient(options, cluster, connections, aim);
         alarm.setDaemon(true);
         alarm.start();
+    }
+
+    /** Fences the puts. Once the cluster has refused one, {@link #turn} throws {@code lost}. */
+    void fence(Fence fence, Supplier<Failure> lost) {
+        client.fence(fence);
+        lockLost = lost;
     }
 
     /**
@@ -54,7 +68,14 @@ final class ClientTraffic implements Traffic, Closeable {
 
     @Override
     public void put(int connection, ByteString key, byte[] value, Completion completion) {
-        client.put(connection, key, value, completion);
+        client.put(connection, key, value, lockLost == null ? completion : watched(completion));
+    }
+
+    private Completion watched(Completion completion) {
+        return (code, response, body) -> {
+            refused |= response.getRejection().getCause() == Rejection.Cause.LOCK_LOST;
+            completion.done(code, response, body);
+        };
     }
 
     @Override
@@ -75,6 +96,9 @@ final class ClientTraffic implements Traffic, Closeable {
             LockSupport.unpark(alarm);
         }
         client.turn(until);
+        if (refused && lockLost != null) {
+            throw lockLost.get();
+        }
     }
 
     private void runAlarm() {

@@ -8,6 +8,7 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.LoadClient.Aim;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Fence;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class LoadRun {
     /** The id of the cluster to use, or null to accept whichever cluster answers. */
     private final @Nullable UUID cluster;
 
+    private final @Nullable Fence fence;
     private final SplittableRandom random = new SplittableRandom();
     private final ValueGenerator values;
     private final WriteLedger ledger;
@@ -41,19 +43,21 @@ final class LoadRun {
 
     /** Creates a run against a temporary cluster, with values of {@code size} bytes. */
     LoadRun(Globals globals, ClientOptions reach, int keys, int size) {
-        this(globals, reach, null, keys, size, false);
+        this(globals, reach, null, null, keys, size, false);
     }
 
     LoadRun(
             Globals globals,
             ClientOptions reach,
             @Nullable UUID cluster,
+            @Nullable Fence fence,
             int keys,
             int size,
             boolean keysStay) {
         this.globals = globals;
         this.reach = reach;
         this.cluster = cluster;
+        this.fence = fence;
         this.keysStay = keysStay;
         values = new ValueGenerator(random.nextLong(), size);
         ledger = new WriteLedger(keys, values);
@@ -111,6 +115,9 @@ final class LoadRun {
         KeyPicker keys = new KeyPicker(plan.distribution(), plan.keys(), random.nextLong());
         try (ClientTraffic traffic = new ClientTraffic(reach, cluster, plan.clients(), aim);
                 ProgressReporter progress = globals.progress()) {
+            if (fence != null) {
+                traffic.fence(fence, () -> globals.fence().lost("bench has stopped"));
+            }
             traffic.connect(plan.clients());
             LoadLoop loop = new LoadLoop(plan, traffic, values, ledger, keys)
                     .after(writes)

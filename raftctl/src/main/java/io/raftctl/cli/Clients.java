@@ -76,8 +76,12 @@ public final class Clients {
 
     /** Creates a client for transactions, locks and watches. */
     public RaftdClient api() {
-        return RaftdClient.connect(
-                reach(Globals.REQUEST_TIMEOUT), connection.cluster(), connection.memory());
+        return api(connection.memory());
+    }
+
+    /** Works like {@link #api()}, and leaves what the client learns in this memory. */
+    public RaftdClient api(ClusterMemory memory) {
+        return RaftdClient.connect(reach(Globals.REQUEST_TIMEOUT), connection.cluster(), memory);
     }
 
     /**

@@ -56,7 +56,7 @@ public final class Globals {
         variables = new Variables(console);
         connection = new ConnectionOptions(console, invocation);
         confirmation = new Confirmation(console, connection);
-        fence = new LockFence(console.environment());
+        fence = new LockFence(console.environment(), connection);
     }
 
     void describe(Syntax syntax) {

@@ -1,11 +1,13 @@
 package io.raftctl.cli;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.keys.LockKeys;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.Fence;
@@ -13,9 +15,12 @@ import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,20 +30,55 @@ import org.jspecify.annotations.Nullable;
  * class adds the lock's key and token to the request. This addition is called a fence. The cluster
  * refuses a fenced write once the lock is lost.
  *
+ * <p>A job may also write to an unrelated cluster, which cannot check the lock. But another cluster
+ * in one of the {@link #places} of the lock's cluster has replaced that one, as after a recovery.
+ * It may have given the lock to another job, so it gets the fence too.
+ *
  * <p>{@link Clients} guards each {@link ClusterClient}. A verb that writes in another way asks for
  * the fence itself.
  */
 public final class LockFence {
     private static final String VARIABLE = "RAFTCTL_LOCK_FENCE";
 
+    /** The variable in which a job gets the {@link #places} of its lock's cluster. */
+    public static final String PLACES = "RAFTCTL_LOCK_PLACES";
+
     private final Map<String, String> environment;
+    private final ConnectionOptions connection;
     private volatile boolean off;
 
     /** Whether a restore is committed. Its last step must not report that nothing was written. */
     private volatile boolean restored;
 
-    LockFence(Map<String, String> environment) {
+    /** The cluster that was found in the place of the lock's, or null. */
+    private volatile @Nullable UUID successor;
+
+    LockFence(Map<String, String> environment, ConnectionOptions connection) {
         this.environment = environment;
+        this.connection = connection;
+    }
+
+    /**
+     * Returns the names that lead to this command line's cluster, separated by commas: its
+     * endpoints, the context that has supplied them, and the addresses of these members.
+     */
+    public String places(List<Endpoint> members) {
+        Set<String> places = ownPlaces();
+        // Behind a tunnel, the members' addresses may mean another cluster on this machine.
+        if (!Collections.disjoint(connection.endpoints(), members)) {
+            members.forEach(member -> places.add(member.toString()));
+        }
+        return String.join(",", places);
+    }
+
+    private Set<String> ownPlaces() {
+        Set<String> places = new LinkedHashSet<>();
+        connection.endpoints().forEach(endpoint -> places.add(endpoint.toString()));
+        ClusterContext context = connection.endpointsSource();
+        if (context != null) {
+            places.add(context.source());
+        }
+        return places;
     }
 
     /** Declares {@code --no-fence}, which every verb that writes keys has. */
@@ -85,13 +125,32 @@ public final class LockFence {
     /** Returns the fence for writes to the client's cluster, or null if they need none. */
     public @Nullable Fence at(ClusterClient client) {
         Holder holder = holder();
-        return holder == null || holder.isForeignTo(client) ? null : holder.fence;
+        if (holder == null) {
+            return null;
+        }
+        if (client.cluster() == null) {
+            Failure.check(client.barrier());
+        }
+        return isUnrelated(client.cluster(), holder) ? null : holder.fence;
+    }
+
+    /** Returns whether a cluster is neither that of the lock, nor has taken its place. */
+    private boolean isUnrelated(@Nullable UUID found, Holder holder) {
+        if (found == null || found.equals(holder.cluster)) {
+            return false;
+        }
+        String known = "," + environment.getOrDefault(PLACES, "") + ",";
+        if (ownPlaces().stream().noneMatch(place -> known.contains("," + place + ","))) {
+            return true;
+        }
+        successor = found;
+        return false;
     }
 
     /** Returns the client with a fence, if it needs one. It must have reached its cluster. */
     public RaftdClient around(RaftdClient client) {
         Holder holder = holder();
-        return holder == null || !holder.cluster.equals(client.cluster().orElseThrow())
+        return holder == null || isUnrelated(client.cluster().orElseThrow(), holder)
                 ? client
                 : client.fenced(
                         Bytes.of(holder.fence.getKey().toStringUtf8()), holder.fence.getToken());
@@ -125,11 +184,22 @@ public final class LockFence {
 
     /** Returns the error of a write that the fence has stopped. */
     public Failure lost() {
+        return lost("nothing written");
+    }
+
+    /** Works like {@link #lost()}, with another description of the effect. */
+    public Failure lost(String effect) {
         Holder holder = Objects.requireNonNull(holder());
         return new Failure(
                         ErrorCode.COMPARE_FAILED,
-                        "nothing written: lock '" + holder.lock + "' is no longer held with token "
+                        effect + ": lock '" + holder.lock + "' is no longer held with token "
                                 + holder.fence.getToken())
+                .withDetails(
+                        successor == null
+                                ? List.of()
+                                : List.of(
+                                        "the lock was taken in cluster " + holder.cluster,
+                                        "cluster " + successor + " has replaced that one"))
                 .withNext("stop this job, or add --no-fence to write without the lock");
     }
 
@@ -155,17 +225,5 @@ public final class LockFence {
         }
     }
 
-    private record Holder(String lock, UUID cluster, Fence fence) {
-        /**
-         * Returns true if the client is connected to a different cluster from the one that holds
-         * the lock. A different cluster cannot check the lock.
-         */
-        boolean isForeignTo(ClusterClient client) {
-            if (client.cluster() == null) {
-                Failure.check(client.barrier());
-            }
-            UUID found = client.cluster();
-            return found != null && !found.equals(cluster);
-        }
-    }
+    private record Holder(String lock, UUID cluster, Fence fence) {}
 }

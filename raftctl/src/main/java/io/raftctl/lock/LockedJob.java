@@ -4,8 +4,10 @@ import io.raftctl.cli.CommandExit;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.LockFence;
 import io.raftctl.process.ChildCommand;
 import io.raftctl.process.StopSignals;
+import io.raftd.client.ClusterMemory;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.Keys;
@@ -41,6 +43,7 @@ final class LockedJob implements AutoCloseable {
     private final boolean fenced;
     private final StopSignals signals;
     private final ChildCommand command;
+    private final ClusterMemory memory;
     private final RaftdClient client;
 
     /**
@@ -63,7 +66,8 @@ final class LockedJob implements AutoCloseable {
         this.signals = signals;
         program = words.get(0);
         command = new ChildCommand(globals, words, times.grace());
-        client = globals.clients().api();
+        memory = globals.connection().memory();
+        client = globals.clients().api(memory);
     }
 
     String name() {
@@ -202,10 +206,12 @@ final class LockedJob implements AutoCloseable {
         variables.put("RAFTCTL_LOCK", name);
         variables.put("RAFTCTL_LOCK_TOKEN", Long.toString(lock.token()));
         variables.remove("RAFTCTL_LOCK_FENCE");
+        variables.remove(LockFence.PLACES);
         if (fenced) {
             variables.put(
                     "RAFTCTL_LOCK_FENCE",
                     client.cluster().orElseThrow() + ":" + Long.toHexString(lock.id()));
+            variables.put(LockFence.PLACES, globals.fence().places(memory.members()));
         }
         globals.invocation().changed();
         return command.run(signals, () -> times.left(lock));

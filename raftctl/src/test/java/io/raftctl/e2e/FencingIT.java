@@ -1,14 +1,19 @@
 package io.raftctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.CommandSpecs;
 import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
+import io.raftd.fixture.LiveNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +111,67 @@ class FencingIT {
             Cli.Result restored = holder.run("snapshot", "restore", backup, "--yes");
             assertThat(restored.exit()).as(restored.err()).isZero();
             assertThat(daemons.inside("kv", "get", "k").out()).isEqualTo("old\n");
+        }
+    }
+
+    @Test
+    void jobIsFencedInAClusterThatHasReplacedItsOwn() throws Exception {
+        daemons.bootstrap(1);
+        etcd.bootstrap(1);
+        daemons.awaitLeader();
+        etcd.awaitLeader();
+        String backup = directory.resolve("backup.snap").toString();
+        daemons.look("snapshot", "save", backup);
+        Cli job = new Cli().with("RAFTCTL_CONFIG", contextAt(daemons.endpoints()));
+        try (LockJobs jobs = new LockJobs(daemons, directory)) {
+            String[] words = jobs.words("lock deploy --context main", "env | grep ^RAFTCTL_L >env");
+            Cli caller = jobs.cli().with("RAFTCTL_CONFIG", contextAt(daemons.endpoints()));
+            assertThat(jobs.start(() -> caller.run(words)).get().exit()).isZero();
+            jobs.lines("env")
+                    .forEach(line -> job.with(line.split("=", 2)[0], line.split("=", 2)[1]));
+        }
+        LiveNode node = daemons.get("n1");
+        node.kill();
+        OperatedCluster.delete(node.data());
+        String place = " --data-dir " + node.data() + " --id n1 --listen " + node.address();
+        daemons.look(("snapshot restore -y " + backup + place).split(" "));
+        node.start();
+        daemons.awaitLeader();
+
+        Cli.Result refused = job.run("kv", "put", "k", "x", "-e", node.address());
+        assertThat(refused.exit()).as(refused.err()).isEqualTo(7);
+        assertThat(refused.err()).contains("is no longer held", "has replaced that one");
+        assertThat(job.run("kv", "put", "k", "x", "-e", etcd.endpoints()).exit())
+                .as("an unrelated cluster")
+                .isZero();
+        contextAt(etcd.endpoints());
+        assertThat(job.run("kv", "put", "k", "x", "--context", "main").exit())
+                .as("a successor on other machines")
+                .isEqualTo(7);
+    }
+
+    /** Points the context "main" to these endpoints, and returns its file. */
+    private String contextAt(String endpoints) throws IOException {
+        String toml = "[contexts.main]\nendpoints = [\"" + endpoints + "\"]\n";
+        return Files.writeString(directory.resolve("config.toml"), toml).toString();
+    }
+
+    @Test
+    void benchStopsWhenTheLockIsLost() throws Exception {
+        daemons.bootstrap(1);
+        daemons.awaitLeader();
+        try (RaftdClient client = RaftdClient.connect(daemons.endpoints());
+                LockJobs jobs = new LockJobs(daemons, directory)) {
+            CompletableFuture<Cli.Result> bench;
+            try (HeldLock lock = client.lock("deploy")) {
+                Cli job = job(client, "deploy", lock);
+                bench = jobs.start(() -> job.run("bench put --rate 50 --duration 30s".split(" ")));
+                await().atMost(ProcessCluster.BOUND)
+                        .until(() -> !client.list(Keys.prefix("bench/")).items().isEmpty());
+            }
+            assertThat(bench.get().err()).contains("bench has stopped: lock 'deploy'");
+            assertThat(bench.get().exit()).isEqualTo(7);
+            assertThat(client.list(Keys.prefix("bench/")).items()).isEmpty();
         }
     }
 

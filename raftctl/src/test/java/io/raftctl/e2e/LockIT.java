@@ -174,6 +174,14 @@ class LockIT {
         assertThat(cluster.inside("kv", "get", "piped").out()).startsWith("hello");
     }
 
+    @Test
+    void commandLearnsTheAddressesOfAllMembers() throws Exception {
+        String verb = "lock places -e " + cluster.get("n1").address();
+        assertExit(jobs.start(verb, "echo $RAFTCTL_LOCK_PLACES | tr , '\\n' >places"), 0);
+        assertThat(jobs.lines("places"))
+                .containsExactlyInAnyOrder(cluster.endpoints().split(","));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"kv put -- k %s", "lock %s -- true", "lock k -- echo %s"})
     void argumentThatIsNotUtf8IsRefused(String line) throws Exception {

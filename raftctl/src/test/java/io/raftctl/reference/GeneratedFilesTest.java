@@ -70,11 +70,12 @@ class GeneratedFilesTest {
         TreeSet<String> read = new TreeSet<>();
         Pattern.compile("\\b(?:or\\(\\w+, |variables\\.get\\("
                         + "|(?:getOrDefault\\(|fileVariable\\(|put\\(\\s*"
-                        + "|(?:JOB|USER|PASSWORD|PASSWORD_FILE|VARIABLE) = )(?=\"RAFT))"
+                        + "|(?:JOB|USER|PASSWORD|PASSWORD_FILE|VARIABLE|PLACES) = )(?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
                 .matcher(Files.readString(cli.resolve("Globals.java"))
                         + Files.readString(cli.resolve("ConnectionOptions.java"))
                         + Files.readString(cli.resolve("ContextOption.java"))
+                        + Files.readString(cli.resolve("LockFence.java"))
                         + Files.readString(cli.resolve("TlsOptions.java"))
                         + Files.readString(cli.resolve("LoginOptions.java"))
                         + Files.readString(cli.resolveSibling("auth/NewPassword.java"))

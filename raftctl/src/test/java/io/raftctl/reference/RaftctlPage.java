@@ -62,6 +62,11 @@ final class RaftctlPage {
                             + " CMD. If CMD runs raftctl to write a key, the variable makes that"
                             + " write fail once the lock is lost."),
             Map.entry(
+                    "RAFTCTL_LOCK_PLACES",
+                    "raftctl lock, elect and once set this variable for CMD. It holds the addresses"
+                            + " and the context of the lock's cluster, so that the fence also"
+                            + " applies to a cluster that replaces it."),
+            Map.entry(
                     "RAFTCTL_JOB",
                     "raftctl sets this variable when it runs a CMD. raftctl later uses the"
                             + " variable to find and stop CMD's processes."),
