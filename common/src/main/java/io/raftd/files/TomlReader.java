@@ -7,6 +7,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +25,7 @@ public final class TomlReader {
     private final String name;
     private final String text;
     private final List<Statement> statements = new ArrayList<>();
+    private final Map<List<String>, Integer> headerLines = new HashMap<>();
     private int at;
     private int line = 1;
 
@@ -85,6 +87,7 @@ public final class TomlReader {
                 table = subtable(root, key);
                 header = key;
                 expect("]");
+                noteHeader(key);
             } else {
                 assignment(table, key, 0);
                 key.addAll(0, header);
@@ -96,6 +99,15 @@ public final class TomlReader {
             statements.add(new Statement(key, isHeader, start, Math.min(at + 1, text.length())));
         }
         return root;
+    }
+
+    private void noteHeader(List<String> key) {
+        Integer earlier = headerLines.put(key, line);
+        if (earlier != null) {
+            throw new InvalidInputException(
+                    origin("[" + String.join(".", key) + "]") + " is already at line " + earlier,
+                    "move its settings there, and remove this header");
+        }
     }
 
     private TomlValue subtable(TomlValue parent, List<String> path) {
@@ -223,15 +235,17 @@ public final class TomlReader {
         if (word.matches("[+-]?0[\\d_].*")) {
             throw error("the value " + word + " needs quotes");
         }
-        if (word.matches("[+-]?\\d[\\d_]*(\\.\\d+|(\\.\\d+)?[eE][+-]?\\d+)")) {
-            return Double.valueOf(word.replace("_", ""));
-        }
         int radix = word.startsWith("0x")
                 ? 16
                 : word.startsWith("0o") ? 8 : word.startsWith("0b") ? 2 : 10;
-        String digits = word.substring(radix == 10 ? 0 : 2);
+        // An underscore may stand only between two digits. Any other one makes the number invalid.
+        String digit = radix == 16 ? "\\p{XDigit}" : "\\d";
+        String number = word.replaceAll("(?<=" + digit + ")_(?=" + digit + ")", "");
+        if (number.matches("[+-]?\\d+(\\.\\d+|(\\.\\d+)?[eE][+-]?\\d+)")) {
+            return Double.valueOf(number);
+        }
         try {
-            return Long.parseLong(digits.endsWith("_") ? digits : digits.replace("_", ""), radix);
+            return Long.parseLong(number.substring(radix == 10 ? 0 : 2), radix);
         } catch (NumberFormatException e) {
             throw error("the value " + word + " needs quotes");
         }

@@ -82,6 +82,22 @@ class TomlReaderTest {
     }
 
     @Test
+    void takesAnUnderscoreOnlyBetweenTwoDigits() {
+        for (String number : List.of("1__0", "1_", "_1", "1_.5", "1_e3", "0x_f", "0b_1")) {
+            assertThatThrownBy(() -> TomlReader.parse("f", "a = " + number))
+                    .hasMessage("f:1: the value " + number + " needs quotes");
+        }
+        String valid = "a = [1_0, 0xa_f, 1_0.2_5]";
+        assertThat(plain(TomlReader.parse("f", valid))).isEqualTo(plain(Toml.parse(valid)));
+    }
+
+    @Test
+    void refusesATableWithTwoHeaders() {
+        assertThatThrownBy(() -> TomlReader.parse("f", "[a.b]\n[a]\n[c]\n[ 'a' ]"))
+                .hasMessage("f:4: [a] is already at line 2");
+    }
+
+    @Test
     void limitsNesting() {
         assertThatThrownBy(() -> TomlReader.parse("f", "\na = " + "[".repeat(100_000)))
                 .hasMessage("f:2: the value is nested too deeply");
