@@ -11,7 +11,6 @@ import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -61,39 +60,17 @@ class AddressRaceTest {
         }
     }
 
-    private record Named(ByteStream tcp, Queue<Endpoint> others) implements ByteStream {
-        @Override
-        public boolean connect() throws IOException {
-            return tcp.connect();
-        }
-
-        @Override
-        public @Nullable Endpoint takeUntriedAddress() {
-            return others.poll();
-        }
-
-        @Override
-        public int read(ByteBuffer to) throws IOException {
-            return tcp.read(to);
-        }
-
-        @Override
-        public int write(ByteBuffer from) throws IOException {
-            return tcp.write(from);
-        }
-
-        @Override
-        public void close() throws IOException {
-            tcp.close();
-        }
-    }
-
     private ByteStream socket(Endpoint to, Selector selector, Object attachment) {
-        return to.equals(NAME)
-                ? new Named(
-                        socket(first.endpoint(), selector, attachment),
-                        new ArrayDeque<>(List.of(second.endpoint())))
-                : TcpStream.FACTORY.create(to, selector, attachment);
+        if (!to.equals(NAME)) {
+            return TcpStream.FACTORY.create(to, selector, attachment);
+        }
+        Queue<Endpoint> others = new ArrayDeque<>(List.of(second.endpoint()));
+        return new ForwardingStream(socket(first.endpoint(), selector, attachment)) {
+            @Override
+            public @Nullable Endpoint takeUntriedAddress() {
+                return others.poll();
+            }
+        };
     }
 
     @ParameterizedTest

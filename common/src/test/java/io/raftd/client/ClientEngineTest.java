@@ -201,7 +201,7 @@ class ClientEngineTest {
         AtomicInteger written = new AtomicInteger();
 
         List<String> answers =
-                watch(new SocketNetwork((endpoint, selector, attachment) -> new ByteByByte(
+                watch(new SocketNetwork((endpoint, selector, attachment) -> byteByByte(
                         TcpStream.FACTORY.create(endpoint, selector, attachment),
                         selector,
                         written)));
@@ -220,7 +220,7 @@ class ClientEngineTest {
             // The client itself seems to need the whole dial timeout to create the stream.
             skipped.set(dialTimeout.toNanos());
             dials.incrementAndGet();
-            return new ByteByByte(
+            return byteByByte(
                     TcpStream.FACTORY.create(endpoint, selector, attachment),
                     selector,
                     new AtomicInteger());
@@ -343,31 +343,17 @@ class ClientEngineTest {
         }
     }
 
-    /** A layer over TCP that writes one byte at a time. */
-    private record ByteByByte(ByteStream tcp, Selector selector, AtomicInteger written)
-            implements ByteStream {
-        @Override
-        public boolean connect() throws IOException {
-            return tcp.connect();
-        }
-
-        @Override
-        public int read(ByteBuffer to) throws IOException {
-            return tcp.read(to);
-        }
-
-        @Override
-        public int write(ByteBuffer from) throws IOException {
-            int count = tcp.write(from.slice(from.position(), 1));
-            from.position(from.position() + count);
-            written.addAndGet(count);
-            selector.wakeup();
-            return count;
-        }
-
-        @Override
-        public void close() throws IOException {
-            tcp.close();
-        }
+    /** Returns a layer over TCP that writes one byte at a time. */
+    private static ByteStream byteByByte(ByteStream tcp, Selector selector, AtomicInteger written) {
+        return new ForwardingStream(tcp) {
+            @Override
+            public int write(ByteBuffer from) throws IOException {
+                int count = super.write(from.slice(from.position(), 1));
+                from.position(from.position() + count);
+                written.addAndGet(count);
+                selector.wakeup();
+                return count;
+            }
+        };
     }
 }

@@ -13,7 +13,6 @@ import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,33 +75,10 @@ class LoginTest {
                 .doesNotContain("s3cret");
     }
 
-    /** A connection that claims to leave the machine. */
-    private record Far(ByteStream tcp) implements ByteStream {
-        @Override
-        public boolean connect() throws IOException {
-            return tcp.connect();
-        }
-
-        @Override
-        public int read(ByteBuffer to) throws IOException {
-            return tcp.read(to);
-        }
-
-        @Override
-        public int write(ByteBuffer from) throws IOException {
-            return tcp.write(from);
-        }
-
-        @Override
-        public void close() throws IOException {
-            tcp.close();
-        }
-    }
-
     private static Outcome call(ClientOptions options, ScriptedNode far, Request.Builder request) {
         Network network = new SocketNetwork((endpoint, selector, attachment) -> {
             ByteStream tcp = TcpStream.FACTORY.create(endpoint, selector, attachment);
-            return endpoint.equals(far.endpoint()) ? new Far(tcp) : tcp;
+            return endpoint.equals(far.endpoint()) ? new ForwardingStream(tcp) : tcp;
         });
         try (ClusterClient client =
                 new ClusterClient(options, null, new ClusterMemory(), network)) {
