@@ -184,7 +184,7 @@ public final class RequestRouter {
         return forwarded.build();
     }
 
-    /** Any node can confirm that authentication was never on, also if the leader is older. */
+    /** Any node can confirm that authentication was never on. */
     private static boolean needsLeader(Caller caller, Request request) {
         return request.getHistory().hasEnable()
                 || request.hasAuthChange()

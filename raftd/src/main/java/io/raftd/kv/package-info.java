@@ -107,19 +107,15 @@
  *
  * <h2>Transactions, leases and the history</h2>
  *
- * These features require feature level 2. The log entry that raises the level also increments the
- * store's revision. Before that entry, the state, its digest and its snapshots are exactly the same
- * as in a release that supports only level 1.
- *
- * <p>All changes of one command share a revision. The exception is a command that expires leases:
- * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.history.History}
+ * All changes of one command share a revision. The exception is a command that expires leases: it
+ * deletes the keys of each lease in a separate revision. {@link io.raftd.kv.history.History}
  * records every change, for watches and for reads at an old revision. The history's oldest revision
  * is part of the replicated state. The leader moves it to fit the time that the history should
  * cover ({@link io.raftd.kv.history.HistoryPolicy}). A node may have more or less, but no effect of
  * a command depends on that.
  *
- * <p>Feature level 3 adds a limit above 64 MiB, and leases that belong to a key prefix. Level 4
- * takes the changes out of the digest and of snapshots.
+ * <p>The oldest stored data has none of these features. The log entry that starts them also
+ * increments the store's revision.
  *
  * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
  * commands in the log. The leader proposes the expiry commands that

@@ -13,10 +13,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Remembers two values that each cluster member reported in its last handshake: its highest feature
- * level (which kinds of entry it understands) and its size limit for the state machine. They are
- * not forgotten when the member goes down. Until its first handshake with this process, it counts
- * with the limit that an earlier process knew.
+ * Remembers the {@link PeerCapabilities} that each member reported in its last handshake. They are
+ * not forgotten when the member goes down. Until its first handshake with this process, a member
+ * counts with the limit that an earlier process knew.
  */
 final class MemberCapabilities {
     private final ReplicaId self;

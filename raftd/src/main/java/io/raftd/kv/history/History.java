@@ -18,20 +18,18 @@ import org.jspecify.annotations.Nullable;
  * command can depend on it.
  *
  * <p>Only commands move the oldest revision: a <i>trim</i> by the leader, or a <i>compaction</i> by
- * a client. Snapshots leave the changes in each node's own files. Before its first trim, which a
- * leader makes before any client's write, a history has a {@link Ledger}. Only the logs and
- * snapshots of older releases have changes from that time.
+ * a client. Snapshots leave the changes in each node's own files. Until its first trim, which a
+ * leader makes before any client's write, a history obeys the older rules of its {@link Ledger}
+ * instead. The methods that serve only that time come last.
  *
  * <p>The changes that this node can read ({@link #oldestReadable}) may begin before or after the
  * agreed oldest revision. They may begin before it, because the node always keeps the newest
  * revision, and whatever its own clients ask for with {@link #retainFrom} and {@link #hold}. They
  * begin after it if the node's files are damaged or exceed their share of the disk.
  *
- * <p>A <i>position</i> is a byte offset in this node's files, and a <i>chunk</i> is a run of
- * changes that are written and dropped together. A <i>tombstone</i> remembers a deleted key, and
- * the position of the change that deleted it. A <i>view</i> is a reader of the store at one fixed
- * revision. The <i>spare heap</i> is the part of the store's memory that its current data leaves
- * unused.
+ * <p>The {@linkplain io.raftd.kv.history package} explains positions, chunks, tombstones and
+ * borrowing. A <i>view</i> is a reader of the store at one fixed revision. The <i>spare heap</i> is
+ * the part of the store's memory that its current data leaves unused.
  *
  * <p>The fields that hold revisions obey these rules:
  *
@@ -49,11 +47,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class History {
-    /**
-     * The lowest feature level at which a change may <i>borrow</i> its old value, the value that it
-     * has overwritten or deleted. The files then do not repeat that value, but refer to the key's
-     * previous change for it.
-     */
+    /** The lowest feature level at which a change may borrow its old value. */
     public static final int BORROWING_LEVEL = 5;
 
     /** The seed of the hash in {@link #hash}. It is the word "trimmed" in ASCII. */
@@ -122,8 +116,8 @@ public final class History {
 
     /**
      * The time of the newest change that was <i>squeezed</i> out of the history, which means that a
-     * trim, the ledger's size limit or a lack of disk space or heap dropped it. Changes that a
-     * client's compaction has dropped do not count.
+     * trim or a lack of disk space or heap dropped it. Changes that a client's compaction has
+     * dropped do not count.
      */
     private long squeezedMs = Long.MIN_VALUE;
 
@@ -185,20 +179,6 @@ public final class History {
      */
     public void leaveSpare(long bytes) {
         leastSpare = bytes;
-    }
-
-    /**
-     * Sets the cluster's feature level as of the last applied entry. From {@link #BORROWING_LEVEL}
-     * on, a history without a ledger writes new changes in smaller formats, which nodes of earlier
-     * releases cannot read.
-     */
-    public void allow(int featureLevel) {
-        mayBorrow = featureLevel >= BORROWING_LEVEL;
-    }
-
-    /** Returns whether the cluster has reached {@link #BORROWING_LEVEL}. */
-    public boolean mayBorrow() {
-        return mayBorrow;
     }
 
     /**
@@ -269,20 +249,7 @@ public final class History {
         return closed;
     }
 
-    public boolean hasLedger() {
-        return ledger != null;
-    }
-
-    @Nullable
-    Ledger ledger() {
-        return ledger;
-    }
-
-    /**
-     * Returns the history's size limit in bytes. While there is a ledger, that is the ledger's
-     * limit, which is the same on all replicas. After the first trim, it is the disk space that
-     * this node has for the history. It is 0 before the history has started.
-     */
+    /** Returns the disk space that this node has for the history, in bytes, once it has started. */
     public long limit() {
         return ledger != null ? ledger.limit() : started ? log.writer.allowance() : 0;
     }
@@ -359,11 +326,7 @@ public final class History {
         return log.end();
     }
 
-    /**
-     * Returns the size in bytes of the changes from the {@link #oldest} revision on. If there is a
-     * ledger, this is the size that the ledger counts towards its limit. Otherwise it is the size
-     * of the changes in this node's files.
-     */
+    /** Returns the size in bytes of the changes from the {@link #oldest} revision on. */
     public long bytes() {
         return ledger == null ? bytesFrom(oldest) : ledger.bytesFrom(oldest);
     }
@@ -401,9 +364,8 @@ public final class History {
     }
 
     /**
-     * Returns the time of the newest change that was dropped by a trim, by the ledger's size limit,
-     * or for lack of disk space or heap. If that time is recent, the history covers too little time
-     * for its readers.
+     * Returns the time of the newest change that was dropped by a trim, or for lack of disk space
+     * or heap. If that time is recent, the history covers too little time for its readers.
      *
      * <p>Returns Long.MIN_VALUE if no change was dropped for those reasons. It also returns
      * Long.MIN_VALUE if the {@link #limit} has at least doubled since the last such drop, because
@@ -535,22 +497,6 @@ public final class History {
     }
 
     /**
-     * Notes that all changes recorded so far were copied from a snapshot, and that they begin at
-     * {@code firstRevision}.
-     */
-    void loaded(long firstRevision) {
-        firstChanged = firstRevision;
-        untimedThrough = newest;
-    }
-
-    /** Sets the ledger's size limit. It has no effect once a {@link #trim} has ended the ledger. */
-    public void setLimit(long bytes) {
-        if (ledger != null) {
-            ledger.setLimit(bytes);
-        }
-    }
-
-    /**
      * Applies the leader's command to drop the changes before a revision. It also discards the
      * ledger, so that from now on only commands move the oldest revision.
      */
@@ -589,10 +535,9 @@ public final class History {
     }
 
     /**
-     * Completes a revision, and must be called after its last change. If there is a ledger, the
-     * method drops the oldest revisions until the rest are within the ledger's limit. It also
-     * raises {@link #oldestReadable} past the revisions that neither the cluster nor
-     * {@link #retainFrom} asks this node to keep.
+     * Completes a revision, and must be called after its last change. It raises
+     * {@link #oldestReadable} past the revisions that neither the cluster nor {@link #retainFrom}
+     * asks this node to keep.
      */
     public void endRevision() {
         if (ledger != null && ledger.exceedsLimit()) {
@@ -636,20 +581,6 @@ public final class History {
      */
     long readAheadBytes() {
         return Math.max(0, spareBytes.getAsLong() - tombstones.bytes()) / 4 / (views + 1);
-    }
-
-    /**
-     * Keeps all changes that the ledger lists while a snapshot copies them, and returns the action
-     * that releases them. Unlike with {@link #hold}, they stay even if they exceed the history's
-     * share of the disk, because the snapshot would fail without them.
-     */
-    Runnable holdLedger() {
-        Runnable release = hold(oldest);
-        copiedFrom = oldest;
-        return () -> {
-            copiedFrom = Long.MAX_VALUE;
-            release.run();
-        };
     }
 
     /**
@@ -759,5 +690,56 @@ public final class History {
     static String shortened(IOException cause, long from) {
         return FileProblem.reason(cause) + "; this node's history now starts at revision " + from
                 + ", and no key is affected";
+    }
+
+    // The rest serves only the time before the first trim.
+
+    /** Sets the feature level as of the last applied entry, which decides the changes' format. */
+    public void allow(int featureLevel) {
+        mayBorrow = featureLevel >= BORROWING_LEVEL;
+    }
+
+    /** Returns whether the cluster has reached {@link #BORROWING_LEVEL}. */
+    public boolean mayBorrow() {
+        return mayBorrow;
+    }
+
+    public boolean hasLedger() {
+        return ledger != null;
+    }
+
+    @Nullable
+    Ledger ledger() {
+        return ledger;
+    }
+
+    /** Sets the ledger's size limit. It has no effect once a {@link #trim} has ended the ledger. */
+    public void setLimit(long bytes) {
+        if (ledger != null) {
+            ledger.setLimit(bytes);
+        }
+    }
+
+    /**
+     * Keeps all changes that the ledger lists while a snapshot copies them, and returns the action
+     * that releases them. Unlike with {@link #hold}, they stay even if they exceed the history's
+     * share of the disk, because the snapshot would fail without them.
+     */
+    Runnable holdLedger() {
+        Runnable release = hold(oldest);
+        copiedFrom = oldest;
+        return () -> {
+            copiedFrom = Long.MAX_VALUE;
+            release.run();
+        };
+    }
+
+    /**
+     * Notes that all changes recorded so far were copied from a snapshot, and that they begin at
+     * {@code firstRevision}.
+     */
+    void loaded(long firstRevision) {
+        firstChanged = firstRevision;
+        untimedThrough = newest;
     }
 }

@@ -7,15 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps account of the size and the hash of each revision in the <i>history</i>, the record of
- * recent changes to the keys of the key-value store. A ledger is used until the leader first
- * <i>trims</i> the history, that is, sets its oldest revision with a command. That command exists
- * only from feature level 4 on.
+ * Keeps account of the size and the hash of each revision in a {@link History} until its first
+ * trim. Only the logs and snapshots of older releases have changes from that time.
  *
  * <p>Until the first trim, the history is replicated state, so all replicas must keep exactly the
- * same changes. Each drops the oldest revisions when the sizes in its ledger exceed a limit, which
- * is the same on all replicas. The hashes of the remaining changes go into the store's
- * <i>digest</i>, by which replicas compare their states.
+ * same changes, and a snapshot contains them. Each replica drops the oldest revisions when the
+ * sizes in its ledger exceed a limit, which is the same on all. The history reports that limit and
+ * those sizes as its own. The hashes of the remaining changes go into the store's digest.
  */
 public final class Ledger {
 

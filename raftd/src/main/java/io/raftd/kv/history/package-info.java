@@ -13,11 +13,10 @@
  * key's previous one, so the changes of a key form a <i>chain</i>. A deleted key leaves a
  * <i>tombstone</i>, which holds the position of its last change, because the key itself is gone.
  *
- * <p>From feature level 5 on, a change does not repeat its old value if the key's previous change
- * is near. It <i>borrows</i> the value, and the previous change is its <i>lender</i>. Losing a
- * chunk therefore also loses the changes that borrow from it. The <i>allowance</i> is the disk
- * space for the changes that readers may ask for. The <i>capacity</i> is the space for those
- * changes and their older lenders together.
+ * <p>A change does not repeat its old value if the key's previous change is near. It <i>borrows</i>
+ * the value, and the previous change is its <i>lender</i>. Losing a chunk therefore also loses the
+ * changes that borrow from it. The <i>allowance</i> is the disk space for the changes that readers
+ * may ask for. The <i>capacity</i> is the space for those changes and their older lenders together.
  *
  * <p>For example, suppose that only one key is written:
  *
@@ -34,12 +33,11 @@
  * cluster now drops the revisions before 11, the change at position 1000 stays in the files, but
  * only as a lender.
  *
- * <p>Below feature level 4, the history is replicated state: a snapshot contains the changes, and a
- * <i>ledger</i> of their sizes tells all replicas which ones to drop. From level 4 on, the leader
- * can <i>trim</i> the history: it names the oldest revision to keep in a command. After the first
- * trim, the replicas agree only on the oldest revision. A snapshot then leaves the changes in the
- * files, and records with a <i>mark</i> where they end. A node that loses the files, or lacks disk
- * space, merely has a shorter history than the others.
+ * <p>The leader <i>trims</i> the history: it names the oldest revision to keep in a command. The
+ * replicas agree only on that revision. A snapshot leaves the changes in the files, and records
+ * with a <i>mark</i> where they end. A node that loses the files, or lacks disk space, merely has a
+ * shorter history than the others. For the data of older releases, see
+ * {@link io.raftd.kv.history.Ledger}.
  *
  * <p>The event loop never touches a file. A reader that needs data from a file ends its current run
  * on the loop with {@link io.raftd.capacity.work.Quota#await}, and tries again when another thread
@@ -47,7 +45,7 @@
  *
  * <pre>
  *   History            which revisions the cluster keeps, and which this node has
- *     +- Ledger        sizes and hashes, which are replicated below feature level 4
+ *     +- Ledger        sizes and hashes, until the first trim
  *     +- Tombstones    the deleted keys
  *     +- ChangeLog     the changes, in Chunks; the newest ones are in the heap
  *          +- ChunkWriter       writes them to the files

@@ -173,7 +173,7 @@ public final class KeySpace {
         return nowMs;
     }
 
-    /** Returns whether the store keeps leases and a history, as it does from feature level 2 on. */
+    /** Returns whether the store keeps leases and a history. Only old stored data lacks them. */
     public boolean keepsHistory() {
         return history.isStarted();
     }

@@ -257,10 +257,8 @@ public record MvccRequests(
             arrival.answer(
                     ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));
         } else {
-            // A leader starts the history before it takes this command, whether it runs this
-            // release
-            // or 1.4.0. Expire is harmless, because it only revokes leases that are already
-            // overdue.
+            // A leader starts the history before it takes this command. Expire is harmless,
+            // because it only revokes leases that are already overdue.
             calls.propose(arrival, request, new MvccCommand.Expire());
         }
     }
