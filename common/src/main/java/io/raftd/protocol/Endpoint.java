@@ -19,6 +19,7 @@ public record Endpoint(String host, int port, boolean https) {
             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-_";
     private static final String IPV6_CHARACTERS = "abcdefABCDEF:.%";
     private static final String EXAMPLE = "HOST:PORT, such as 127.0.0.1:7001";
+    private static final int MAX_STORED = 255;
 
     public Endpoint(String host, int port) {
         this(host, port, false);
@@ -67,6 +68,11 @@ public record Endpoint(String host, int port, boolean https) {
      * @throws InvalidInputException if the text has any other form
      */
     public static Endpoint parseStored(String text) {
+        if (text.length() > MAX_STORED) {
+            throw new InvalidInputException(
+                    "the address has " + text.length() + " characters; the limit is " + MAX_STORED,
+                    "use a shorter host name");
+        }
         Endpoint endpoint = split(text, text);
         if (endpoint.host.contains("%") && !consistsOf(endpoint.host, IPV6_CHARACTERS)) {
             throw bad(

@@ -74,6 +74,13 @@ class EndpointTest {
                 .isInstanceOf(InvalidInputException.class);
     }
 
+    @Test
+    void limitsTheLengthOfAStoredAddress() {
+        assertThat(Endpoint.parseStored("h".repeat(253) + ":1").port()).isEqualTo(1);
+        assertThatThrownBy(() -> Endpoint.parseStored("h".repeat(253) + ":10"))
+                .hasMessage("the address has 256 characters; the limit is 255");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"a:1, b:2,a:1,[::1]:3", "a:1 b:2\r\n[::1]:3", "http://a:1/;b:2 , [::1]:3, "})

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.WriteBatches;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.kv.apply.RestoreTotals;
@@ -89,6 +90,10 @@ public final class RestoreSteps {
 
     /** Sends a batch. If the node rejects the batch as too large, sends each half separately. */
     public void send(List<RestoreStep.Pair> batch) {
+        WriteBatches.sendOrSplit(batch, this::sendWhole);
+    }
+
+    private void sendWhole(List<RestoreStep.Pair> batch) {
         Restore.Batch.Builder wire = Restore.Batch.newBuilder().setNumber(next);
         List<ByteString> values = new ArrayList<>();
         for (RestoreStep.Pair pair : batch) {
@@ -104,16 +109,8 @@ public final class RestoreSteps {
                         .setLease(origin.lease());
             }
         }
-        try {
-            stage(step().setBatch(wire).build(), ByteString.copyFrom(values));
-            next++;
-        } catch (Failure e) {
-            if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
-                throw e;
-            }
-            send(batch.subList(0, batch.size() / 2));
-            send(batch.subList(batch.size() / 2, batch.size()));
-        }
+        stage(step().setBatch(wire).build(), ByteString.copyFrom(values));
+        next++;
     }
 
     /**

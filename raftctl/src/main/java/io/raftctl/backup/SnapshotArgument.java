@@ -21,10 +21,6 @@ public final class SnapshotArgument {
         return argument;
     }
 
-    public void describe(Syntax syntax) {
-        describe(syntax, "snapshot file, or - for stdin");
-    }
-
     public void describe(Syntax syntax, String about) {
         syntax.parameter("FILE").about(about).takes(Path.class, value -> path = value);
     }

@@ -17,10 +17,6 @@ public abstract class CodedException extends RuntimeException {
     private final transient List<String> details;
     private final transient List<Step> next;
 
-    protected CodedException(ErrorCode code, String message) {
-        this(code, message, List.of(), List.of());
-    }
-
     protected CodedException(
             ErrorCode code, String message, List<String> details, List<Step> next) {
         super(message);

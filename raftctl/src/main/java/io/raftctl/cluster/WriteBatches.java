@@ -111,14 +111,19 @@ public final class WriteBatches<T> {
     }
 
     private void passOn(List<T> items) {
+        sendOrSplit(items, to);
+    }
+
+    /** Sends the items. If a node refuses them as too large, does the same with each half. */
+    public static <T> void sendOrSplit(List<T> items, Consumer<List<T>> to) {
         try {
             to.accept(items);
         } catch (Failure e) {
             if (e.code() != ErrorCode.TOO_LARGE || items.size() == 1) {
                 throw e;
             }
-            passOn(items.subList(0, items.size() / 2));
-            passOn(items.subList(items.size() / 2, items.size()));
+            sendOrSplit(items.subList(0, items.size() / 2), to);
+            sendOrSplit(items.subList(items.size() / 2, items.size()), to);
         }
     }
 

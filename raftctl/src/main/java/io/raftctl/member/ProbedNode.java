@@ -38,9 +38,6 @@ record ProbedNode(Endpoint address, Status status) {
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
 
-    /** The level of a node that reports none. */
-    private static final int FIRST_LEVEL = 1;
-
     private static final Duration BRIEFLY = Duration.ofSeconds(1);
 
     /**
@@ -274,7 +271,7 @@ record ProbedNode(Endpoint address, Status status) {
         ChangeMembers.Builder change = ChangeRequester.addLearner(name(), address);
         change.getAddLearnerBuilder()
                 .setInPlace(inPlace)
-                .setFeatureLevel(Math.max(FIRST_LEVEL, status.getMaxFeatureLevel()));
+                .setFeatureLevel(status.getMaxFeatureLevel());
         return change;
     }
 

@@ -38,7 +38,7 @@ public final class LogMaintenance implements Closeable {
      * @param offset the byte offset in the file at which the write starts
      * @param firstLost the index of the first entry of the write
      */
-    public record TornTail(String file, long offset, String reason, long firstLost) {}
+    public record TornTail(String file, long offset, long firstLost) {}
 
     /**
      * The plan of a repair.
@@ -108,10 +108,7 @@ public final class LogMaintenance implements Closeable {
         Defect torn = found.torn();
         return new Repair(
                 found.node(),
-                torn == null
-                        ? null
-                        : new TornTail(
-                                torn.file(), torn.offset(), torn.reason(), found.firstLost()));
+                torn == null ? null : new TornTail(torn.file(), torn.offset(), found.firstLost()));
     }
 
     /**

@@ -4,15 +4,13 @@ import io.raftctl.cli.Failure;
 import io.raftctl.offline.InputFile;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
+import io.raftd.files.Sha256;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -141,11 +139,9 @@ final class ChecksummedJson {
     }
 
     private static String sha256(String text) {
-        try {
-            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        Sha256 sha = new Sha256();
+        sha.update(bytes, 0, bytes.length);
+        return sha.hex();
     }
 }

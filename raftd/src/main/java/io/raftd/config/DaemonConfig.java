@@ -51,7 +51,6 @@ public record DaemonConfig(
         boolean etcd,
         @Nullable TlsConfig tls) {
 
-    private static final int MAX_ADDRESS = 255;
     private static final int MAX_MEMBERS = 64;
 
     /**
@@ -449,11 +448,6 @@ public record DaemonConfig(
     }
 
     private static Endpoint address(String text) {
-        if (text.length() > MAX_ADDRESS) {
-            throw new InvalidInputException(
-                    "the address has " + text.length() + " characters",
-                    "use at most " + MAX_ADDRESS);
-        }
         return Endpoint.parseStored(Endpoint.parse(text).toString());
     }
 

@@ -35,29 +35,6 @@ public record NodeOptions(
         boolean autopilot,
         List<String> join,
         boolean knownNew) {
-    /** Creates the options of a new node without the autopilot. */
-    public NodeOptions(
-            String address,
-            List<Listed> bootstrap,
-            Settings settings,
-            long inboxBytes,
-            SnapshotPolicy snapshots,
-            PeerCapabilities capabilities,
-            StateBudget state) {
-        this(
-                address,
-                address,
-                bootstrap,
-                settings,
-                inboxBytes,
-                snapshots,
-                capabilities,
-                state,
-                false,
-                List.of(),
-                true);
-    }
-
     /** Returns the addresses of both lists. */
     List<String> seeds() {
         return Stream.concat(bootstrap.stream().map(Listed::address), join.stream())

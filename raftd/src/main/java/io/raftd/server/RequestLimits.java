@@ -1,15 +1,9 @@
 package io.raftd.server;
 
-import io.raftd.kv.command.Transaction;
-
 /**
  * The limits for one request.
  *
  * @param maxBytes for the combined size of a key and its value
  * @param maxOperations for the conditions of a transaction, and for each of its branches
  */
-public record RequestLimits(int maxBytes, int maxOperations) {
-    public RequestLimits(int maxBytes) {
-        this(maxBytes, Transaction.MAX_OPERATIONS);
-    }
-}
+public record RequestLimits(int maxBytes, int maxOperations) {}

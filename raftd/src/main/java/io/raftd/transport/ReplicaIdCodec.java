@@ -13,7 +13,6 @@ import io.raftd.transport.wire.Replica;
  * node's data directory).
  */
 final class ReplicaIdCodec {
-    private static final int MAX_ADDRESS = 255;
 
     private ReplicaIdCodec() {}
 
@@ -30,10 +29,6 @@ final class ReplicaIdCodec {
 
     /** Returns the address, or throws IllegalArgumentException unless a member can have it. */
     static String address(String text) {
-        if (text.length() > MAX_ADDRESS) {
-            throw new IllegalArgumentException(
-                    "address of more than " + MAX_ADDRESS + " characters");
-        }
         Endpoint.parseStored(text);
         return text;
     }

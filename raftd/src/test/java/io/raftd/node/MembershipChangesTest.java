@@ -1,5 +1,8 @@
 package io.raftd.node;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.node.port.Input;
@@ -44,7 +47,7 @@ class MembershipChangesTest {
     private static final ReplicaId N2 = new ReplicaId("n2", new UUID(2, 1));
     private static final Member FIRST = new Member(N1, "n1:1");
     private static final Member SECOND = new Member(N2, "n2:1");
-    private static final MembershipChange ADD = new AddLearner(SECOND, false);
+    private static final MembershipChange ADD = new AddLearner(SECOND, false, 0, false);
     private static final MembershipChange DEMOTE =
             new MembershipChange.Demote(new Name("n2", null));
     private static final MembershipChange REMOVE_LEADER = new Remove(new Name("n1", null));
@@ -87,7 +90,7 @@ class MembershipChangesTest {
     }
 
     private void elect() {
-        raft.step(new Message.TimeoutNow(N2, N1, raft.term()));
+        raft.step(timeoutNow(N2, N1, raft.term()));
         persist();
         raft.step(new Message.VoteReply(N2, N1, raft.term(), VoteReason.GRANTED));
         assertThat(raft.leader()).isEqualTo(N1);
@@ -95,7 +98,7 @@ class MembershipChangesTest {
 
     /** Deposes n1 by delivering a heartbeat that n2 sends as the leader of the next term. */
     private void depose() {
-        raft.step(new Message.AppendEntries(N2, N1, raft.term() + 1, 1, 0, 1, 0, 0, List.of()));
+        raft.step(appendEntries(N2, N1, raft.term() + 1, 1, 0, 1, 0, 0, List.of()));
         assertThat(raft.leader()).isEqualTo(N2);
     }
 
@@ -113,7 +116,7 @@ class MembershipChangesTest {
     }
 
     private void acknowledge(long index) {
-        raft.step(new Message.AppendReply(N2, N1, raft.term(), index, 0));
+        raft.step(appendReply(N2, N1, raft.term(), index, 0));
     }
 
     private void assertNothingProposed() {
@@ -307,7 +310,8 @@ class MembershipChangesTest {
         ask(ADD, null, false);
         persist();
         ask(
-                new AddLearner(new Member(new ReplicaId("n3", new UUID(3, 3)), "n3:1"), false),
+                new AddLearner(
+                        new Member(new ReplicaId("n3", new UUID(3, 3)), "n3:1"), false, 0, false),
                 null,
                 false);
         persist();

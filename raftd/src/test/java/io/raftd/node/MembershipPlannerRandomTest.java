@@ -175,7 +175,8 @@ class MembershipPlannerRandomTest {
     private MembershipChange anyChange() {
         return switch (random.nextInt(8)) {
             case 0, 1 ->
-                new AddLearner(new Member(anyReplica(), anyAddress()), random.nextBoolean());
+                new AddLearner(
+                        new Member(anyReplica(), anyAddress()), random.nextBoolean(), 0, false);
             case 2 -> new Promote(anyName());
             case 3 -> new Demote(anyName());
             case 4 -> new Remove(anyName());

@@ -83,7 +83,7 @@ class MembershipPlannerTest {
                 "n3 supports feature level 1 at most, but the cluster has level 2",
                 "install the newer release of raftd on n3");
         expect(new AddLearner(member("n3"), false, 2, false), "n1 n2", "n3");
-        expect(new AddLearner(member("n3"), false), "n1 n2", "n3");
+        expect(new AddLearner(member("n3"), false, 0, false), "n1 n2", "n3");
     }
 
     private MembershipPlannerTest voters(String... names) {
@@ -183,11 +183,11 @@ class MembershipPlannerTest {
     }
 
     private static AddLearner add(String text) {
-        return new AddLearner(member(text), false);
+        return new AddLearner(member(text), false, 0, false);
     }
 
     private static AddLearner inPlace(String text) {
-        return new AddLearner(member(text), true);
+        return new AddLearner(member(text), true, 0, false);
     }
 
     @Test
@@ -208,7 +208,7 @@ class MembershipPlannerTest {
         refused(Reason.UNSAFE, add("n2"), "n2 is a voter already", "raftctl member demote n2");
         refused(
                 Reason.UNSAFE,
-                new AddLearner(new Member(replica("n4"), "n5:1"), false),
+                new AddLearner(new Member(replica("n4"), "n5:1"), false, 0, false),
                 "n4 is a member at n4:1, not at n5:1",
                 "raftctl member update n4 n5:1");
     }
@@ -230,12 +230,15 @@ class MembershipPlannerTest {
         refused(Reason.UNSAFE, inPlace("n4+2"), "n4 is a learner already");
         refused(
                 Reason.UNSAFE,
-                new AddLearner(new Member(replica("n5"), "n2:1"), false),
+                new AddLearner(new Member(replica("n5"), "n2:1"), false, 0, false),
                 "n2:1 is the address of n2 already");
         refused(
                 Reason.UNSAFE,
                 new AddLearner(
-                        new Member(new ReplicaId("n5", replica("n2").disk()), "n5:1"), false),
+                        new Member(new ReplicaId("n5", replica("n2").disk()), "n5:1"),
+                        false,
+                        0,
+                        false),
                 "is a copy: it has the disk id");
     }
 
@@ -251,7 +254,7 @@ class MembershipPlannerTest {
         refused(Reason.NOT_FOUND, inPlace("n5"), "no member 'n5'");
         refused(
                 Reason.UNSAFE,
-                new AddLearner(new Member(replica("n2+2"), "n1:1"), true),
+                new AddLearner(new Member(replica("n2+2"), "n1:1"), true, 0, false),
                 "n1:1 is the address of n1 already");
     }
 

@@ -79,7 +79,7 @@ class NodeStartTest {
                 new CrashableFiles(), "n1", new Options(64 << 10), UUID::randomUUID);
         Node node = new Node(
                 opened.recovered(),
-                new NodeOptions(
+                NewNodeOptions.of(
                         "here:1",
                         List.of(new Listed("n1", "here:1"), new Listed("n2", "there:1")),
                         new Settings(SECOND, SECOND / 10, 1 << 20, 1 << 20, 1 << 20, 1 << 20),

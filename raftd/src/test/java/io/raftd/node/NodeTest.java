@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +28,6 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
-import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.sim.files.Operation;
@@ -61,7 +61,7 @@ class NodeTest {
     private final List<Object> answers = new ArrayList<>();
     private final Node node = new Node(
             opened.recovered(),
-            new NodeOptions(
+            NewNodeOptions.of(
                     "here:1",
                     List.of(new Listed("n1", "here:1")),
                     SETTINGS,
@@ -181,7 +181,8 @@ class NodeTest {
         }
         turn();
         runDiskJobs();
-        node.offer(new Input.Read(new Query.Get(KEY), false, new RecordingReply<>()));
+        node.offer(
+                new Input.Read(new Query.Get(KEY), false, new RecordingReply<>(), Runnable::run));
         for (int applied = 4; applied < 8; applied++) {
             turn();
             assertThat(node.status().log().commitIndex()).isEqualTo(8);
@@ -200,8 +201,8 @@ class NodeTest {
     void writeOutcomeIsUnknownIfLeaderIsDeposed() {
         increment();
         turn();
-        node.offer(new Input.Received(new Message.AppendEntries(
-                NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
+        node.offer(new Input.Received(
+                appendEntries(NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
         turn();
         assertThat(answers).containsExactly(Reason.UNKNOWN);
     }
@@ -246,7 +247,7 @@ class NodeTest {
     /** Returns a dry-run request to add n2 as a learner. */
     private Input.ChangeMembers dryRun() {
         return new Input.ChangeMembers(
-                new MembershipChange.AddLearner(new Member(NON_MEMBER, "there:1"), false),
+                new MembershipChange.AddLearner(new Member(NON_MEMBER, "there:1"), false, 0, false),
                 null,
                 true,
                 false,
@@ -271,8 +272,8 @@ class NodeTest {
     @Test
     void followerRefusesMembershipChange() {
         node.offer(dryRun());
-        node.offer(new Input.Received(new Message.AppendEntries(
-                NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
+        node.offer(new Input.Received(
+                appendEntries(NON_MEMBER, node.status().self(), 9, 2, 1, 2, 0, 0, List.of())));
         node.offer(dryRun());
         turn();
         assertThat(answers).as("answer to the second request").containsExactly(Reason.NOT_LEADER);

@@ -1,5 +1,8 @@
 package io.raftd.node;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +21,6 @@ import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
-import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
@@ -204,13 +206,13 @@ class SnapshotCoordinatorTest {
     }
 
     private AppendEntries append(Entry second, long commit) {
-        return new AppendEntries(N2, N1, 1, 1, 0, commit, 0, 0, List.of(second));
+        return appendEntries(N2, N1, 1, 1, 0, commit, 0, 0, List.of(second));
     }
 
     /** Returns the entry at index 2, which n2 appends when it becomes the leader of term 1. */
     private static Entry second() {
         Raft n2 = core(N2);
-        n2.step(new Message.TimeoutNow(N3, N2, 0));
+        n2.step(timeoutNow(N3, N2, 0));
         n2.persisted(requireNonNull(n2.ready(true).write()).id());
         n2.step(new Message.VoteReply(N3, N2, 1, VoteReason.GRANTED));
         return requireNonNull(n2.ready(true).write()).entries().get(0);
@@ -404,7 +406,7 @@ class SnapshotCoordinatorTest {
     private Snapshot take(long index) {
         turns();
         persist();
-        n1.step(new AppendReply(N2, N1, 1, index, 0));
+        n1.step(appendReply(N2, N1, 1, index, 0));
         turns();
         assertThat(machine.applied()).isEqualTo(index);
         coordinator.take(new Input.TakeSnapshot(new RecordingReply()));
@@ -420,13 +422,13 @@ class SnapshotCoordinatorTest {
      * snapshots.
      */
     private List<Snapshot> sendOneAndTakeAnother() {
-        n1.step(new Message.TimeoutNow(N2, N1, 0));
+        n1.step(timeoutNow(N2, N1, 0));
         turns();
         persist();
         n1.step(new Message.VoteReply(N2, N1, 1, VoteReason.GRANTED));
         turns();
         n1.advance(SECOND / 2, 0);
-        n1.step(new AppendReply(N2, N1, 1, 1, 0));
+        n1.step(appendReply(N2, N1, 1, 1, 0));
         n1.advance(SECOND, 0);
         Snapshot first = take(2);
         n1.step(new Message.AppendRejected(N3, N1, 1, 2, 1, 0, 0));

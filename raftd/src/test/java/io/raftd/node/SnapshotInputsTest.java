@@ -18,6 +18,7 @@ import io.raftd.node.port.SnapshotPart;
 import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Settings;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.sim.files.Operation;
@@ -56,7 +57,7 @@ class SnapshotInputsTest {
     private final ArrayDeque<Input> completed = new ArrayDeque<>();
     private final Node node = new Node(
             opened.recovered(),
-            new NodeOptions(
+            NewNodeOptions.of(
                     "here:1",
                     List.of(new Listed("n1", "here:1")),
                     SETTINGS,
@@ -159,7 +160,7 @@ class SnapshotInputsTest {
     }
 
     private void write(int bytes) {
-        node.offer(new Input.Propose(put(bytes), new Answers<>()));
+        node.offer(new Input.Propose(put(bytes), Configuration.FIRST_LEVEL, new Answers<>()));
         settleForeground();
     }
 
@@ -214,7 +215,9 @@ class SnapshotInputsTest {
             SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, sequence, 0);
             Command put = new Command.Put(new byte[] {key}, new byte[1 << 19]);
             node.offer(new Input.Propose(
-                    CommandCodec.encode(new Proposal(stamp, put)), new Answers<>()));
+                    CommandCodec.encode(new Proposal(stamp, put)),
+                    Configuration.FIRST_LEVEL,
+                    new Answers<>()));
             settle();
         }
     }
@@ -474,7 +477,7 @@ class SnapshotInputsTest {
                 DataDirectories.open(
                                 new CrashableFiles(), "n2", new Options(64 << 10), UUID::randomUUID)
                         .recovered(),
-                new NodeOptions(
+                NewNodeOptions.of(
                         "here:2",
                         List.of(),
                         SETTINGS,
@@ -529,7 +532,7 @@ class SnapshotInputsTest {
         write(1);
         Answers<StateMachine.Result> answers = new Answers<>();
         for (int i = 0; i < 8; i++) {
-            node.offer(new Input.Propose(put(100_000), answers));
+            node.offer(new Input.Propose(put(100_000), Configuration.FIRST_LEVEL, answers));
         }
         settle();
         assertThat(answers.values).hasSize(3);
@@ -547,7 +550,7 @@ class SnapshotInputsTest {
         files.space().limit(files.used() + 800_000);
         Answers<Snapshot> snapshot = take(Long.MAX_VALUE);
         Answers<StateMachine.Result> accepted = new Answers<>();
-        node.offer(new Input.Propose(put(500_000), accepted));
+        node.offer(new Input.Propose(put(500_000), Configuration.FIRST_LEVEL, accepted));
         turn();
         background.remove().run();
         settle();
@@ -561,7 +564,7 @@ class SnapshotInputsTest {
 
     private Answers<StateMachine.Result> propose(int bytes) {
         Answers<StateMachine.Result> answers = new Answers<>();
-        node.offer(new Input.Propose(put(bytes), answers));
+        node.offer(new Input.Propose(put(bytes), Configuration.FIRST_LEVEL, answers));
         settleForeground();
         return answers;
     }

@@ -3,6 +3,8 @@ package io.raftd.raft;
 import static io.raftd.raft.Messages.append;
 import static io.raftd.raft.Messages.reply;
 import static io.raftd.raft.Messages.requestVote;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -74,7 +76,7 @@ class CommitmentTest {
         cluster.step(new PreVoteReply(TestCluster.id("n2"), N1, 4, 5, VoteReason.GRANTED));
         cluster.persist("n1");
         assertThat(cluster.take(RequestVote.class))
-                .contains(new RequestVote(N1, TestCluster.id("n2"), 5, 5, 4, false));
+                .contains(PlainMessages.requestVote(N1, TestCluster.id("n2"), 5, 5, 4, false));
     }
 
     @ParameterizedTest
@@ -101,7 +103,7 @@ class CommitmentTest {
     @Test
     void countsReplicasOnlyForEntriesOfCurrentTerm() {
         TestCluster cluster = TestCluster.of("n1@2: 1 2", "n2: 1", "n3: 1", "n4", "n5");
-        cluster.turn("n1", raft -> raft.step(new Message.TimeoutNow(N1, N1, 2)));
+        cluster.turn("n1", raft -> raft.step(timeoutNow(N1, N1, 2)));
         cluster.persist("n1");
         cluster.step(new VoteReply(TestCluster.id("n2"), N1, 3, VoteReason.GRANTED));
         cluster.step(new VoteReply(TestCluster.id("n4"), N1, 3, VoteReason.GRANTED));
@@ -206,7 +208,7 @@ class CommitmentTest {
         long index = cluster.propose("n1", "x");
         cluster.persist("n1");
         ReplicaId lostDisk = new ReplicaId("n2", new java.util.UUID(0, 99));
-        cluster.step(new Message.AppendReply(lostDisk, N1, 1, index, 0));
+        cluster.step(appendReply(lostDisk, N1, 1, index, 0));
         cluster.step(reply("n9", "n1", 1, index));
         assertThat(cluster.raft("n1").commit()).isEqualTo(index - 1);
     }

@@ -1,5 +1,7 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -87,7 +89,7 @@ class DivergenceTest {
         cluster.lose(m -> m instanceof Message.AppendEntries a && a.entries().isEmpty());
         TermLog other = cluster.at("n2").disk.log();
         long end = cluster.raft("n1").lastIndex();
-        cluster.step(new Message.AppendEntries(
+        cluster.step(appendEntries(
                 TestCluster.id("n2"), TestCluster.id("n1"), 2, 1, 0, end, 0, 0, other.from(2)));
         assertThat(cluster.raft("n1").hasDiverged()).isTrue();
         assertThat(cluster.at("n1").disk.log()).isNotEqualTo(other);
@@ -96,7 +98,7 @@ class DivergenceTest {
     @Test
     void detectsSecondLeaderInSameTerm() {
         committedTwice();
-        Message.AppendEntries heartbeat = new Message.AppendEntries(
+        Message.AppendEntries heartbeat = appendEntries(
                 TestCluster.id("n1"), TestCluster.id("n2"), 2, 1, 0, 1, 0, 0, List.of());
         cluster.step(heartbeat);
         assertThat(events).contains(new Event.Diverged(2, TestCluster.id("n1"), 0));
@@ -115,8 +117,7 @@ class DivergenceTest {
     void detectsAcknowledgementBeyondLeadersLog() {
         committedTwice("a", "b");
         long end = cluster.raft("n2").lastIndex();
-        cluster.step(
-                new Message.AppendReply(TestCluster.id("n3"), TestCluster.id("n2"), 2, end + 1, 0));
+        cluster.step(appendReply(TestCluster.id("n3"), TestCluster.id("n2"), 2, end + 1, 0));
         assertThat(events).contains(new Event.Diverged(2, TestCluster.id("n3"), end + 1));
         assertThat(cluster.raft("n2").hasDiverged()).isTrue();
     }

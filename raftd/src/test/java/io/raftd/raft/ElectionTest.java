@@ -2,6 +2,7 @@ package io.raftd.raft;
 
 import static io.raftd.raft.Messages.append;
 import static io.raftd.raft.Messages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -14,7 +15,6 @@ import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.RequestVote;
-import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
@@ -39,7 +39,7 @@ class ElectionTest {
     /** Returns a cluster in which n1 is a candidate in term 1. Its vote requests are dropped. */
     private static TestCluster candidacy(int size) {
         TestCluster cluster = TestCluster.of(size);
-        cluster.turn("n1", raft -> raft.step(new TimeoutNow(N1, N1, 0)));
+        cluster.turn("n1", raft -> raft.step(timeoutNow(N1, N1, 0)));
         cluster.persist("n1");
         cluster.network.removeIf(m -> m instanceof RequestVote);
         return cluster;
@@ -77,7 +77,7 @@ class ElectionTest {
         cluster.lose(m -> m instanceof VoteReply);
         List<Long> factors = new ArrayList<>();
         for (long term = 1; term <= 5; term++) {
-            cluster.step(new TimeoutNow(N1, N1, term - 1));
+            cluster.step(timeoutNow(N1, N1, term - 1));
             cluster.settle();
             assertThat(cluster.raft("n1").term()).isEqualTo(term);
             assertThat(timerFactor(cluster, "n2")).isEqualTo(timerFactor(cluster, "n1"));
@@ -88,7 +88,7 @@ class ElectionTest {
 
         cluster.heal();
         cluster.elect("n1");
-        cluster.step(new TimeoutNow(N1, TestCluster.id("n2"), cluster.raft("n1").term()));
+        cluster.step(timeoutNow(N1, TestCluster.id("n2"), cluster.raft("n1").term()));
         assertThat(timerFactor(cluster, "n2")).isOne();
     }
 
@@ -111,13 +111,13 @@ class ElectionTest {
     @Test
     void candidateIncrementsTermAndRequestsVotes() {
         TestCluster cluster = TestCluster.of("n1@4: 1 3", "n2", "n3");
-        cluster.turn("n1", raft -> raft.step(new TimeoutNow(TestCluster.id("n2"), N1, 4)));
+        cluster.turn("n1", raft -> raft.step(timeoutNow(TestCluster.id("n2"), N1, 4)));
         cluster.persist("n1");
         assertThat(cluster.at("n1").disk.hardState()).isEqualTo(new HardState(5, N1));
         assertThat(cluster.network)
                 .containsExactlyInAnyOrder(
-                        new RequestVote(N1, TestCluster.id("n2"), 5, 3, 3, true),
-                        new RequestVote(N1, TestCluster.id("n3"), 5, 3, 3, true));
+                        PlainMessages.requestVote(N1, TestCluster.id("n2"), 5, 3, 3, true),
+                        PlainMessages.requestVote(N1, TestCluster.id("n3"), 5, 3, 3, true));
     }
 
     /** Each character is another voter's reply: '+' grants, '-' refuses, and '.' is silence. */
@@ -241,9 +241,9 @@ class ElectionTest {
     @Test
     void retriesSplitVoteInNewTerm() {
         TestCluster cluster = TestCluster.of(4);
-        cluster.turn("n1", raft -> raft.step(new TimeoutNow(N1, N1, 0)));
+        cluster.turn("n1", raft -> raft.step(timeoutNow(N1, N1, 0)));
         ReplicaId n2 = TestCluster.id("n2");
-        cluster.turn("n2", raft -> raft.step(new TimeoutNow(n2, n2, 0)));
+        cluster.turn("n2", raft -> raft.step(timeoutNow(n2, n2, 0)));
         cluster.lose(m -> m instanceof RequestVote r
                 && (r.from().equals(N1) == m.to().node().equals("n4")));
         cluster.settle();
@@ -335,7 +335,7 @@ class ElectionTest {
                 bound -> 0,
                 new StoredState(HardState.NONE, null, log.summary()),
                 0);
-        n1.step(new TimeoutNow(TestCluster.id("n2"), N1, 0));
+        n1.step(timeoutNow(TestCluster.id("n2"), N1, 0));
         for (int i = 1; i <= 5; i++) {
             n1.advance(n1.nextTick(), 0);
             assertThat(n1.ready(true).messages()).isEmpty();
@@ -381,7 +381,7 @@ class ElectionTest {
                 bound -> 0,
                 new StoredState(HardState.NONE, null, log.summary()),
                 0);
-        n1.step(new TimeoutNow(TestCluster.id("n2"), N1, 0));
+        n1.step(timeoutNow(TestCluster.id("n2"), N1, 0));
         n1.ready(true);
         n1.persisted(1);
         assertThat(n1.ready(true).messages()).extracting(m -> m.to().node()).containsExactly("n2");

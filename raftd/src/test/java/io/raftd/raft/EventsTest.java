@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.requestVote;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -109,7 +110,7 @@ class EventsTest {
 
     @Test
     void stepDownNamesNodeWithHigherTerm() {
-        cluster.step(new Message.RequestVote(N2, N1, 5, 9, 1, true));
+        cluster.step(requestVote(N2, N1, 5, 9, 1, true));
         assertThat(of("n1", Event.SteppedDown.class))
                 .containsExactly(new Event.SteppedDown(1, StepDownReason.NEWER_TERM, N2));
     }

@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import static io.raftd.raft.Messages.append;
+import static io.raftd.raft.PlainMessages.appendReply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -11,7 +12,6 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Fetch;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Message.AppendEntries;
-import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.InstallReply;
 import io.raftd.raft.model.Message.InstallSnapshot;
 import io.raftd.raft.model.ReadLease;
@@ -145,8 +145,7 @@ class InstallSnapshotTest {
         cluster.elapse(2 * TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n1").snapshotsInUse()).containsExactly(taken);
         cluster.turn(
-                "n1",
-                raft -> raft.step(new AppendReply(N3, N1, raft.term(), taken.index() - 1, 0)));
+                "n1", raft -> raft.step(appendReply(N3, N1, raft.term(), taken.index() - 1, 0)));
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
     }
 
@@ -391,7 +390,7 @@ class InstallSnapshotTest {
             assertThat(ready.messages())
                     .containsExactly(
                             new InstallReply(N3, N1, 2, 3, 1, 0, 0, true),
-                            new AppendReply(N3, N1, 2, 5, 0));
+                            appendReply(N3, N1, 2, 5, 0));
         }
         assertThat(n3.install(log.snapshot(4))).isFalse();
         assertThat(n3.lastIndex()).isEqualTo(5);
@@ -409,7 +408,7 @@ class InstallSnapshotTest {
         assertThat(n3.install(log.snapshot(4))).isTrue();
         Ready ready = n3.ready(true);
         assertThat(ready.write()).isNull();
-        assertThat(ready.messages()).containsExactly(new AppendReply(N3, N1, 2, 4, 0));
+        assertThat(ready.messages()).containsExactly(appendReply(N3, N1, 2, 4, 0));
         assertThat(n3.lastIndex()).isEqualTo(5);
         assertThat(n3.commit()).isEqualTo(4);
         n3.step(append("n1", "n3", 2, 5, log, 5));
@@ -427,7 +426,7 @@ class InstallSnapshotTest {
         Ready ready = n3.ready(true);
         assertThat(ready.write()).isEqualTo(new Write(1, null, snapshot, List.of()));
         assertThat(ready.events()).contains(new Event.SnapshotInstalled(2, 5, 2));
-        assertThat(ready.messages()).containsExactly(new AppendReply(N3, N1, 2, 5, 0));
+        assertThat(ready.messages()).containsExactly(appendReply(N3, N1, 2, 5, 0));
         assertThat(n3.firstIndex()).isEqualTo(6);
         assertThat(n3.lastIndex()).isEqualTo(5);
         assertThat(n3.lastTerm()).isEqualTo(2);

@@ -1,6 +1,8 @@
 package io.raftd.raft;
 
 import static io.raftd.raft.Messages.reply;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -8,8 +10,6 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
-import io.raftd.raft.model.Message.AppendReply;
-import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.Ready.ReadGrant;
 import io.raftd.raft.model.ReplicaId;
@@ -43,7 +43,7 @@ class LearnerTest {
 
     @BeforeEach
     void lead() {
-        n1.step(new TimeoutNow(N2, N1, 0));
+        n1.step(timeoutNow(N2, N1, 0));
         n1.ready(true);
         n1.persisted(1);
         n1.ready(true);
@@ -84,9 +84,9 @@ class LearnerTest {
         n1.step(reply("n2", "n1", 1, 2));
         n1.readIndex(7);
         n1.ready(true);
-        n1.step(new AppendReply(N3, N1, 1, 2, 1));
+        n1.step(appendReply(N3, N1, 1, 2, 1));
         assertThat(n1.ready(true).reads()).isEmpty();
-        n1.step(new AppendReply(N2, N1, 1, 2, 1));
+        n1.step(appendReply(N2, N1, 1, 2, 1));
         assertThat(n1.ready(true).reads()).containsExactly(new ReadGrant(7, 2L));
     }
 
@@ -98,6 +98,6 @@ class LearnerTest {
         assertThat(n1.canPropose()).isTrue();
         assertThat(n1.transferLeadership(null)).isEqualTo(TransferOutcome.STARTED);
         n1.step(reply("n2", "n1", 1, 2));
-        assertThat(n1.ready(true).messages()).contains(new TimeoutNow(N1, N2, 1));
+        assertThat(n1.ready(true).messages()).contains(timeoutNow(N1, N2, 1));
     }
 }

@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.appendReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -165,8 +166,7 @@ class MembershipTest {
         long joint = n1.configurationIndex();
         cluster.turn("n1", raft -> {
             for (String peer : List.of("n2", "n3")) {
-                raft.step(new Message.AppendReply(
-                        TestCluster.id(peer), raft.self(), raft.term(), joint, 0));
+                raft.step(appendReply(TestCluster.id(peer), raft.self(), raft.term(), joint, 0));
             }
             assertThat(raft.commit()).isEqualTo(joint);
             assertThat(raft.configuration().isJoint()).isTrue();

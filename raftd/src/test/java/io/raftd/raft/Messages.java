@@ -1,5 +1,8 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
+
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.PreVote;
@@ -19,7 +22,7 @@ final class Messages {
      * a request even while they have a live leader.
      */
     static RequestVote requestVote(String from, String to, long term, TermLog log) {
-        return new RequestVote(
+        return PlainMessages.requestVote(
                 TestCluster.id(from), TestCluster.id(to), term, log.last(), log.lastTerm(), true);
     }
 
@@ -32,7 +35,7 @@ final class Messages {
     /** Returns an AppendEntries with the entries after {@code prev}, up to {@code last}. */
     static AppendEntries append(
             String from, String to, long term, long prev, long last, TermLog log, long commit) {
-        return new AppendEntries(
+        return appendEntries(
                 TestCluster.id(from),
                 TestCluster.id(to),
                 term,
@@ -45,6 +48,6 @@ final class Messages {
     }
 
     static AppendReply reply(String from, String to, long term, long match) {
-        return new AppendReply(TestCluster.id(from), TestCluster.id(to), term, match, 0);
+        return appendReply(TestCluster.id(from), TestCluster.id(to), term, match, 0);
     }
 }

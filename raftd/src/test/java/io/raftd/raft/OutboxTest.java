@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -9,7 +10,6 @@ import io.raftd.raft.model.Fetch;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.ReadIndexRequest;
-import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
@@ -28,7 +28,7 @@ class OutboxTest {
             new RaftLog(TermLog.of(Configuration.of(List.of())).summary(), 0);
 
     private static Message message(long term) {
-        return new TimeoutNow(N1, TestCluster.id("n" + term), term);
+        return timeoutNow(N1, TestCluster.id("n" + term), term);
     }
 
     private Ready take(long now) {
@@ -70,7 +70,7 @@ class OutboxTest {
         ReplicaId other = TestCluster.id("n2");
         outbox.hardState(new HardState(2, null));
         outbox.send(new ReadIndexRequest(N1, other, 2, 1));
-        outbox.send(new TimeoutNow(N1, other, 2));
+        outbox.send(timeoutNow(N1, other, 2));
         outbox.send(new ReadIndexRequest(N1, N1, 2, 2));
         outbox.send(new ReadIndexRequest(N1, other, 2, 3));
         take(0);
@@ -78,7 +78,7 @@ class OutboxTest {
         outbox.persisted(1, 2, 0);
         assertThat(take(0).messages())
                 .containsExactly(
-                        new TimeoutNow(N1, other, 2),
+                        timeoutNow(N1, other, 2),
                         new ReadIndexRequest(N1, N1, 2, 2),
                         new ReadIndexRequest(N1, other, 2, 3));
         assertThat(outbox.held()).isZero();

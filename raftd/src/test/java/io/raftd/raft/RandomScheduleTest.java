@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.fixture.Sample;
@@ -88,9 +89,7 @@ class RandomScheduleTest {
             } else if (leases && kind < 980) {
                 lease(r);
             } else if (kind < 980) {
-                cluster.turn(
-                        r.id.node(),
-                        raft -> raft.step(new Message.TimeoutNow(r.id, r.id, raft.term())));
+                cluster.turn(r.id.node(), raft -> raft.step(timeoutNow(r.id, r.id, raft.term())));
             } else if (kind < 985) {
                 cluster.turn(r.id.node(), raft -> raft.transferLeadership(null));
             } else if (kind < 990) {

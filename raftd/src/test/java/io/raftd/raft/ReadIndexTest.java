@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -259,7 +260,7 @@ class ReadIndexTest {
         TestCluster cluster = TestCluster.of(follower, "n1", "n3");
         ReplicaId leader = TestCluster.id("n1");
         ReplicaId self = TestCluster.id("n2");
-        cluster.step(new AppendEntries(leader, self, 5, 2, 1, 2, 0, 0, List.of()));
+        cluster.step(appendEntries(leader, self, 5, 2, 1, 2, 0, 0, List.of()));
         long read = cluster.read("n2");
         long context = cluster.take(ReadIndexRequest.class).get(0).context();
         cluster.step(new ReadIndexReply(leader, self, 5, context, 3L));

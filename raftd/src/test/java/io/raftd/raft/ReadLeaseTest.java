@@ -1,5 +1,7 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.requestVote;
 import static io.raftd.raft.TestCluster.ELECTION_TIMEOUT;
 import static io.raftd.raft.TestCluster.HEARTBEAT;
 import static io.raftd.raft.TestCluster.id;
@@ -14,7 +16,6 @@ import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.ReadIndexReply;
 import io.raftd.raft.model.Message.ReadIndexRequest;
-import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.ReadLease;
@@ -184,7 +185,7 @@ class ReadLeaseTest {
 
     private void hears(String peer, long match, long round) {
         Raft n1 = cluster.raft("n1");
-        cluster.step(new AppendReply(id(peer), n1.self(), n1.term(), match, round));
+        cluster.step(appendReply(id(peer), n1.self(), n1.term(), match, round));
     }
 
     /** The lease outlasts the election timeout here. */
@@ -199,7 +200,7 @@ class ReadLeaseTest {
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.FOLLOWER);
         Raft n3 = cluster.raft("n3");
         cluster.step(new PreVote(id("n2"), id("n3"), 2, 99, 1));
-        cluster.step(new RequestVote(id("n2"), id("n3"), 2, 99, 1, false));
+        cluster.step(requestVote(id("n2"), id("n3"), 2, 99, 1, false));
         assertThat(cluster.take(PreVoteReply.class))
                 .singleElement()
                 .extracting(PreVoteReply::reason)

@@ -4,6 +4,7 @@ import static io.raftd.raft.Messages.append;
 import static io.raftd.raft.Messages.preVote;
 import static io.raftd.raft.Messages.reply;
 import static io.raftd.raft.Messages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -16,7 +17,6 @@ import io.raftd.raft.model.Message.InstallSnapshot;
 import io.raftd.raft.model.Message.LogEnd;
 import io.raftd.raft.model.Message.LogLost;
 import io.raftd.raft.model.Message.PreVoteReply;
-import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
@@ -126,7 +126,7 @@ class RebuildingTest {
         cluster.step(append("n1", "n3", 1, 0, cluster.at("n1").disk.log(), 5));
         cluster.persist("n3");
         assertThat(cluster.raft("n3").configuration().isVoter(N3)).isTrue();
-        cluster.step(new TimeoutNow(N1, N3, 1));
+        cluster.step(timeoutNow(N1, N3, 1));
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.FOLLOWER);
         assertThat(cluster.raft("n3").term()).isEqualTo(1);
     }

@@ -2,6 +2,8 @@ package io.raftd.raft;
 
 import static io.raftd.raft.Messages.append;
 import static io.raftd.raft.Messages.reply;
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -104,13 +106,13 @@ class ReplicationTest {
     })
     void rejectsMismatchWithHint(String terms, long prevIndex, long prevTerm, String hint) {
         TestCluster cluster = TestCluster.of("n1@5: " + terms, "n2", "n3");
-        cluster.step(new AppendEntries(N2, N1, 5, prevIndex, prevTerm, 1, 0, 0, List.of()));
+        cluster.step(appendEntries(N2, N1, 5, prevIndex, prevTerm, 1, 0, 0, List.of()));
         cluster.persist("n1");
         List<AppendRejected> refused = cluster.take(AppendRejected.class);
         if (hint == null) {
             assertThat(refused).isEmpty();
             assertThat(cluster.take(AppendReply.class))
-                    .contains(new AppendReply(N1, N2, 5, prevIndex, 0));
+                    .contains(appendReply(N1, N2, 5, prevIndex, 0));
         } else {
             assertThat(refused).hasSize(1);
             AppendRejected m = refused.get(0);
@@ -136,8 +138,7 @@ class ReplicationTest {
     void replacesOnlyConflictingEntries(String terms, String leaders, long prev, String expected) {
         TermLog log = TestCluster.of("n2: " + leaders, "n1", "n3").at("n2").disk.log();
         TestCluster cluster = TestCluster.of("n1@5: " + terms, "n2", "n3");
-        cluster.step(
-                new AppendEntries(N2, N1, 5, prev, log.term(prev), 1, 0, 0, log.from(prev + 1)));
+        cluster.step(appendEntries(N2, N1, 5, prev, log.term(prev), 1, 0, 0, log.from(prev + 1)));
         cluster.persist("n1");
         assertThat(cluster.at("n1").disk.log().entries())
                 .extracting(Entry::term)
@@ -521,12 +522,11 @@ class ReplicationTest {
     void sendsOnlyNewestAcknowledgementAfterSlowWrite() {
         TestCluster cluster = TestCluster.of("n1", "n2", "n3");
         for (long round = 1; round <= 100; round++) {
-            cluster.step(new AppendEntries(N2, N1, 1, 1, 0, 1, round, 0, List.of()));
+            cluster.step(appendEntries(N2, N1, 1, 1, 0, 1, round, 0, List.of()));
         }
         assertThat(cluster.network).isEmpty();
         cluster.persist("n1");
-        assertThat(cluster.take(AppendReply.class))
-                .containsExactly(new AppendReply(N1, N2, 1, 1, 100));
+        assertThat(cluster.take(AppendReply.class)).containsExactly(appendReply(N1, N2, 1, 1, 100));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.raftd.raft;
 
 import static io.raftd.raft.Messages.append;
 import static io.raftd.raft.Messages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -13,7 +14,6 @@ import io.raftd.raft.model.Fetch;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.LogSummary.TermStart;
-import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.VoteReply;
@@ -75,9 +75,7 @@ class RestartTest {
     @Test
     void voteRequestsAreSentOnlyOnceTermIsDurable() {
         cluster.turn(
-                "n1",
-                raft -> raft.step(
-                        new Message.TimeoutNow(TestCluster.id("n2"), TestCluster.id("n1"), 0)));
+                "n1", raft -> raft.step(timeoutNow(TestCluster.id("n2"), TestCluster.id("n1"), 0)));
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
         assertThat(cluster.network).isEmpty();
         cluster.persist("n1");
@@ -154,7 +152,8 @@ class RestartTest {
     @Test
     void aRestartedReplicaActsAsIfItHadJustHeardALeader() {
         cluster.elapse(TestCluster.ELECTION_TIMEOUT - 1);
-        RequestVote m = new RequestVote(TestCluster.id("n2"), TestCluster.id("n1"), 1, 1, 0, false);
+        RequestVote m = PlainMessages.requestVote(
+                TestCluster.id("n2"), TestCluster.id("n1"), 1, 1, 0, false);
         assertThat(answer(m)).isEqualTo(VoteReason.LEADER_ALIVE);
         cluster.skip(1);
         assertThat(answer(m)).isEqualTo(VoteReason.GRANTED);

@@ -4,6 +4,8 @@ import static io.raftd.raft.Messages.append;
 import static io.raftd.raft.Messages.preVote;
 import static io.raftd.raft.Messages.reply;
 import static io.raftd.raft.Messages.requestVote;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -44,7 +46,7 @@ class TermsTest {
                 append("n2", "n1", term, 2, log, 1),
                 reply("n2", "n1", term, 1),
                 new AppendRejected(N2, N1, term, 1, 0, 0, 0),
-                new TimeoutNow(N2, N1, term),
+                timeoutNow(N2, N1, term),
                 new ReadIndexRequest(N2, N1, term, 1),
                 new ReadIndexReply(N2, N1, term, 1, 1L));
     }
@@ -64,7 +66,7 @@ class TermsTest {
             cluster.elect("n1");
         } else if (role == RoleName.CANDIDATE) {
             cluster.lose(m -> m instanceof VoteReply);
-            cluster.turn("n1", raft -> raft.step(new TimeoutNow(N2, N1, 2)));
+            cluster.turn("n1", raft -> raft.step(timeoutNow(N2, N1, 2)));
         } else {
             cluster.step(append("n2", "n1", 3, 2, cluster.log(1), 1));
         }
@@ -143,7 +145,7 @@ class TermsTest {
     void ignoresTimeoutNowFromNonMember() {
         ReplicaId nonMember = new ReplicaId("n2", new java.util.UUID(0, 99));
         TestCluster cluster = with(RoleName.FOLLOWER);
-        cluster.step(new TimeoutNow(nonMember, N1, 3));
+        cluster.step(timeoutNow(nonMember, N1, 3));
         assertThat(cluster.raft("n1").term()).isEqualTo(3);
         assertThat(cluster.network).isEmpty();
     }
@@ -157,9 +159,9 @@ class TermsTest {
         List.of(
                         new VoteReply(nonMember, N1, 9, VoteReason.GRANTED),
                         new PreVoteReply(nonMember, N1, 9, 4, VoteReason.GRANTED),
-                        new Message.AppendReply(nonMember, N1, 9, 1, 0),
+                        appendReply(nonMember, N1, 9, 1, 0),
                         new AppendRejected(nonMember, N1, 9, 1, 0, 0, 0),
-                        new TimeoutNow(nonMember, N1, 9),
+                        timeoutNow(nonMember, N1, 9),
                         new ReadIndexRequest(nonMember, N1, 9, 1),
                         new ReadIndexReply(nonMember, N1, 9, 1, 1L))
                 .forEach(cluster::step);

@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.raft.model.Configuration;
@@ -365,7 +366,7 @@ final class TestCluster {
     /** Makes a node campaign immediately, and asserts that it wins. */
     void elect(String node) {
         TestReplica r = at(node);
-        turn(r, raft -> raft.step(new Message.TimeoutNow(r.id, r.id, raft.term())));
+        turn(r, raft -> raft.step(timeoutNow(r.id, r.id, raft.term())));
         settle();
         assertThat(leader()).isEqualTo(node);
     }

@@ -1,6 +1,8 @@
 package io.raftd.raft;
 
 import static io.raftd.raft.Messages.append;
+import static io.raftd.raft.PlainMessages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -9,7 +11,6 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendReply;
-import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.VoteReason;
 import java.util.List;
@@ -141,15 +142,15 @@ class TimingTest {
     @Test
     void refusesVotesWhileLeaderIsAlive() {
         TestCluster cluster = led("n1", 3);
-        cluster.step(new RequestVote(TestCluster.id("n3"), TestCluster.id("n2"), 9, 9, 9, false));
-        cluster.step(new RequestVote(TestCluster.id("n3"), TestCluster.id("n1"), 9, 9, 9, false));
+        cluster.step(requestVote(TestCluster.id("n3"), TestCluster.id("n2"), 9, 9, 9, false));
+        cluster.step(requestVote(TestCluster.id("n3"), TestCluster.id("n1"), 9, 9, 9, false));
         assertThat(cluster.take(VoteReply.class))
                 .extracting(VoteReply::reason)
                 .containsExactly(VoteReason.LEADER_ALIVE, VoteReason.LEADER_ALIVE);
         assertThat(cluster.raft("n1").term()).isEqualTo(1);
         assertThat(cluster.raft("n2").term()).isEqualTo(1);
         cluster.skip(ET);
-        cluster.step(new RequestVote(TestCluster.id("n3"), TestCluster.id("n2"), 9, 9, 9, false));
+        cluster.step(requestVote(TestCluster.id("n3"), TestCluster.id("n2"), 9, 9, 9, false));
         assertThat(cluster.raft("n2").term()).isEqualTo(9);
     }
 
@@ -268,9 +269,7 @@ class TimingTest {
             TestCluster cluster = new TestCluster(
                     TestCluster.SETTINGS, List.of("n1", "n2", "n3", "n4"), i -> random::nextLong);
             for (String node : List.of("n1", "n2", "n3", "n4")) {
-                cluster.turn(
-                        node,
-                        raft -> raft.step(new Message.TimeoutNow(raft.self(), raft.self(), 0)));
+                cluster.turn(node, raft -> raft.step(timeoutNow(raft.self(), raft.self(), 0)));
             }
             cluster.elapse(10 * ET);
             assertThat(cluster.leader()).isNotNull();

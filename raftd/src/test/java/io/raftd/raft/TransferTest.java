@@ -1,6 +1,7 @@
 package io.raftd.raft;
 
 import static io.raftd.raft.Messages.reply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -134,7 +135,7 @@ class TransferTest {
     @Test
     void ignoresTimeoutNowFromStaleTerm() {
         TestCluster cluster = led();
-        cluster.step(new TimeoutNow(N1, N2, 0));
+        cluster.step(timeoutNow(N1, N2, 0));
         assertThat(cluster.raft("n2").roleName()).isEqualTo(RoleName.FOLLOWER);
         assertThat(cluster.raft("n2").term()).isEqualTo(1);
     }
@@ -146,7 +147,7 @@ class TransferTest {
         cluster.propose("n1", "x");
         cluster.settle();
         cluster.heal();
-        cluster.step(new TimeoutNow(N1, N3, 1));
+        cluster.step(timeoutNow(N1, N3, 1));
         cluster.settle();
         assertThat(cluster.raft("n3").roleName()).isEqualTo(RoleName.CANDIDATE);
         cluster.elapse(4 * TestCluster.ELECTION_TIMEOUT);

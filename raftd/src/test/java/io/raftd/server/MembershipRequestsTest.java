@@ -113,10 +113,10 @@ class MembershipRequestsTest {
     @Test
     void decodesEveryKindOfChange() {
         assertThat(change(any().setAddLearner(AddLearner.newBuilder().setMember(info()))))
-                .isEqualTo(new MembershipChange.AddLearner(N3, false));
+                .isEqualTo(new MembershipChange.AddLearner(N3, false, 0, false));
         assertThat(change(any().setAddLearner(
                                 AddLearner.newBuilder().setMember(info()).setInPlace(true))))
-                .isEqualTo(new MembershipChange.AddLearner(N3, true));
+                .isEqualTo(new MembershipChange.AddLearner(N3, true, 0, false));
         Name n2 = new Name("n2", null);
         Name n3 = new Name("n3", null);
         assertThat(change(any().setPromote(wire("n2"))))

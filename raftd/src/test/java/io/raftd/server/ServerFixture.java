@@ -14,6 +14,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.Transaction;
 import io.raftd.names.MemberState;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
@@ -184,7 +185,7 @@ final class ServerFixture {
                         new ArchiveDirectory(new CrashableFiles()), Runnable::run, Runnable::run),
                 this::moved,
                 new Passwords(new LoginQueue(List.of(Runnable::run), (action, ms) -> action.run())),
-                new RequestLimits(MAX_REQUEST),
+                new RequestLimits(MAX_REQUEST, Transaction.MAX_OPERATIONS),
                 () -> served++);
         service = new ClientService(
                 loop.eventLoop(), this::status, () -> WELCOME, requests, pools, failures::add);

@@ -188,7 +188,7 @@ class AutopilotScenarioTest {
         node.loseDisk();
         world.run(MINUTE);
         assertBlocked("was removed");
-        change(new AddLearner(new Member(replica(node), node.address()), false));
+        change(new AddLearner(new Member(replica(node), node.address()), false, 0, false));
         assertThat(members().member(replica(node))).isNotNull();
     }
 
@@ -215,7 +215,8 @@ class AutopilotScenarioTest {
         change(
                 demotes
                         ? new Demote(new Name("n4", null))
-                        : new AddLearner(new Member(replica(spare), spare.address()), false));
+                        : new AddLearner(
+                                new Member(replica(spare), spare.address()), false, 0, false));
         world.run(MINUTE);
         assertThat(steps).containsExactly("add n4");
     }
@@ -226,6 +227,7 @@ class AutopilotScenarioTest {
         leader().offer(new Input.Propose(
                 CommandCodec.encode(new Proposal(
                         SessionStamp.NONE, new Command.Put(new byte[1], new byte[3000]))),
+                Configuration.FIRST_LEVEL,
                 new CapturedReply<>()));
         spare.heap(new StateBudget(2000, false, 2000));
         spare.start();

@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import static io.raftd.raft.PlainMessages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.HEARTBEAT;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
@@ -22,7 +24,6 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.RequestVote;
-import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.VoteReason;
 import java.util.List;
@@ -39,8 +40,8 @@ class ElectionScenarioTest {
         SimNode first = cluster.followers().get(1);
         SimNode rival = cluster.leader();
         long last = lastIndex(voter);
-        RequestVote asked = new RequestVote(replica(first), replica(voter), 5, last, 1, true);
-        RequestVote longer = new RequestVote(replica(rival), replica(voter), 5, last + 9, 4, true);
+        RequestVote asked = requestVote(replica(first), replica(voter), 5, last, 1, true);
+        RequestVote longer = requestVote(replica(rival), replica(voter), 5, last + 9, 4, true);
         first.pause();
         rival.pause();
         List<Message> seen = cluster.watch(VoteReply.class::isInstance);
@@ -72,7 +73,7 @@ class ElectionScenarioTest {
         SimNode voter = cluster.followers().get(0);
         SimNode candidate = cluster.followers().get(1);
         RequestVote asked =
-                new RequestVote(replica(candidate), replica(voter), 5, lastIndex(voter), 1, true);
+                requestVote(replica(candidate), replica(voter), 5, lastIndex(voter), 1, true);
         candidate.kill();
         cluster.leader().kill();
         List<Message> seen = cluster.watch(m -> m instanceof VoteReply || m instanceof RequestVote);
@@ -99,7 +100,7 @@ class ElectionScenarioTest {
         List<Message> seen = cluster.watch(RequestVote.class::isInstance);
 
         candidate.stallDisk(ELECTION_TIMEOUT / 2, () -> {});
-        cluster.deliver(new TimeoutNow(replica(cluster.leader()), replica(candidate), before));
+        cluster.deliver(timeoutNow(replica(cluster.leader()), replica(candidate), before));
         cluster.run(ELECTION_TIMEOUT / 4);
         assertThat(term(candidate)).isEqualTo(before + 1);
         assertThat(seen).isEmpty();
@@ -120,7 +121,7 @@ class ElectionScenarioTest {
         List<Message> seen = cluster.watch(RequestVote.class::isInstance);
 
         candidate.files().faults().failFsyncs(true);
-        cluster.deliver(new TimeoutNow(replica(cluster.leader()), replica(candidate), before));
+        cluster.deliver(timeoutNow(replica(cluster.leader()), replica(candidate), before));
         cluster.await("the candidate stops", SECOND, () -> !candidate.isUp());
         cluster.run(10 * ELECTION_TIMEOUT);
         assertThat(seen).isEmpty();
@@ -300,7 +301,7 @@ class ElectionScenarioTest {
         SimNode loner = cluster.followers().get(0);
         long before = term(loner);
         cluster.isolate(loner);
-        cluster.deliver(new TimeoutNow(replica(cluster.leader()), replica(loner), before));
+        cluster.deliver(timeoutNow(replica(cluster.leader()), replica(loner), before));
         cluster.run(4 * ELECTION_TIMEOUT);
         assertThat(term(loner)).isGreaterThan(before);
 
@@ -366,8 +367,8 @@ class ElectionScenarioTest {
         candidate.pause();
         cluster.deliver(
                 new VoteReply(replica(voter), replica(candidate), term, VoteReason.GRANTED));
-        cluster.deliver(new RequestVote(
-                replica(voter), replica(candidate), term + 1, last + 1, term, true));
+        cluster.deliver(
+                requestVote(replica(voter), replica(candidate), term + 1, last + 1, term, true));
         candidate.resume();
         cluster.run(ROUND_TRIP);
         assertThat(status(candidate).role()).isEqualTo(RoleName.FOLLOWER);

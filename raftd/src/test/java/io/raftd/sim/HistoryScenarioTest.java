@@ -89,7 +89,7 @@ class HistoryScenarioTest {
         cluster.await("the old state is gone", 10 * SECOND, () -> store(lagging).isDiscarded());
         lagging.stallDisk(SECOND, () -> {});
         CapturedReply<StateMachine.Answer> read = new CapturedReply<>();
-        lagging.offer(new Input.Read(new Query.Get(new byte[] {'k'}), true, read));
+        lagging.offer(new Input.Read(new Query.Get(new byte[] {'k'}), true, read, Runnable::run));
         cluster.await("the read is answered", 2 * SECOND, read::isAnswered);
         QueryResult.Got got = (QueryResult.Got) requireNonNull(read.value());
         assertThat(requireNonNull(got.item()).modRevision()).isGreaterThan(before);

@@ -14,6 +14,7 @@ import io.raftd.capacity.work.Quota;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.command.Transaction;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.metrics.Histogram;
 import io.raftd.names.MemberState;
@@ -185,7 +186,7 @@ final class Incarnation implements NodeHost {
                 options,
                 machine.priority(),
                 "simulated",
-                new RequestLimits(1 << 20),
+                new RequestLimits(1 << 20, Transaction.MAX_OPERATIONS),
                 1000,
                 Duration.ofMillis(100),
                 new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null),

@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static io.raftd.raft.PlainMessages.requestVote;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -20,6 +21,7 @@ import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Pace;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
@@ -149,10 +151,10 @@ class InvariantsTest {
         ReplicaId self = status.self();
         Write vote = new Write(99, new HardState(2, self), null, List.of());
         invariants.watch(self).durableState().persist(List.of(vote), writes -> {});
-        RequestVote transfer = new RequestVote(self, leader().self(), 2, 2, 1, true);
+        RequestVote transfer = requestVote(self, leader().self(), 2, 2, 1, true);
         invariants.sent(transfer);
-        assertThatThrownBy(() ->
-                        invariants.sent(new RequestVote(self, leader().self(), 2, 2, 1, false)))
+        assertThatThrownBy(
+                        () -> invariants.sent(requestVote(self, leader().self(), 2, 2, 1, false)))
                 .hasMessageContaining("PreVote: " + self + " campaigns in term 2");
     }
 
@@ -168,7 +170,7 @@ class InvariantsTest {
         invariants.watch(self).durableState().persist(List.of(vote), writes -> {});
         invariants.sent(new PreVoteReply(other, self, 1, 3, VoteReason.GRANTED));
         invariants.sent(new PreVoteReply(other, self, 1, 4, VoteReason.GRANTED));
-        invariants.sent(new RequestVote(self, other, 3, 2, 1, false));
+        invariants.sent(requestVote(self, other, 3, 2, 1, false));
     }
 
     @Test
@@ -211,7 +213,7 @@ class InvariantsTest {
                 new Proposal(stamp, new Command.Increment("k".getBytes(UTF_8), 1)));
         SimNode node = requireNonNull(world.leader());
         CapturedReply<Result> reply = new CapturedReply<>();
-        node.offer(new Input.Propose(command, reply));
+        node.offer(new Input.Propose(command, Configuration.FIRST_LEVEL, reply));
         world.await("the write succeeds", SECOND, () -> reply.value() != null);
         long index = requireNonNull(invariants.committedAt(command));
         Entry entry =

@@ -52,7 +52,7 @@ class LargeEntryScenarioTest {
 
     private long keys() {
         CapturedReply<StateMachine.Answer> reply = new CapturedReply<>();
-        cluster.leader().offer(new Input.Read(new Query.Totals(), false, reply));
+        cluster.leader().offer(new Input.Read(new Query.Totals(), false, reply, Runnable::run));
         await(reply);
         return ((QueryResult.Totals) requireNonNull(reply.value())).keys();
     }

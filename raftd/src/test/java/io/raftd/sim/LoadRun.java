@@ -143,7 +143,8 @@ final class LoadRun {
                 .offer(new Input.Read(
                         new Query.Get(new byte[1]),
                         false,
-                        answer(found -> bounds.checkBesideWrites("a read", sent))));
+                        answer(found -> bounds.checkBesideWrites("a read", sent)),
+                        Runnable::run));
     }
 
     private long grant(long ttl, Runnable then) {

@@ -21,6 +21,7 @@ import io.raftd.node.LostFiles.Stage;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Message;
 import io.raftd.sim.files.FreeSpace;
 import io.raftd.sim.files.Operation;
@@ -98,7 +99,7 @@ class LostFilesScenarioTest {
     private static void offerWrite(Scenario cluster, SimNode node) {
         byte[] put = CommandCodec.encode(
                 new Proposal(cluster.stamp(node), new Command.Put(new byte[1], VALUE)));
-        node.offer(new Input.Propose(put, new CapturedReply<>()));
+        node.offer(new Input.Propose(put, Configuration.FIRST_LEVEL, new CapturedReply<>()));
     }
 
     @Case("S60")

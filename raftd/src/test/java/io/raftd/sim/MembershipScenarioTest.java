@@ -190,7 +190,7 @@ class MembershipScenarioTest {
         done(leader, new Remove(name(gone)));
         cluster.await("the removed node exits", LONGEST_TIMEOUT, () -> !gone.isUp());
         ReplicaId nobody = new ReplicaId(gone.id(), new UUID(9, 9));
-        done(leader, new AddLearner(new Member(nobody, before.address()), false));
+        done(leader, new AddLearner(new Member(nobody, before.address()), false, 0, false));
         cluster.write();
         cluster.run(Scenario.ELECTION_TIMEOUT);
         CapturedReply<MembershipOutcome> reply = ask(leader, new Promote(name(gone)));

@@ -36,7 +36,8 @@ class NewMemberScenarioTest {
             joiner.loseDisk();
             cluster.run(SECOND);
             assertThat(status(leader).log().firstIndex()).isGreaterThan(1);
-            AddLearner add = new AddLearner(new Member(replica(joiner), joiner.address()), true);
+            AddLearner add =
+                    new AddLearner(new Member(replica(joiner), joiner.address()), true, 0, false);
             leader.offer(new Input.ChangeMembers(add, null, false, false, new CapturedReply<>()));
             cluster.await(
                     "it receives", 5 * SECOND, () -> status(joiner).snapshots().incoming() != null);

@@ -1,16 +1,17 @@
 package io.raftd.sim;
 
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.requestVote;
+
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendRejected;
-import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.ReadIndexReply;
 import io.raftd.raft.model.Message.ReadIndexRequest;
-import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.VoteReason;
@@ -68,9 +69,9 @@ final class NonMemberMessages {
         return switch (random.below(8)) {
             case 0 -> new PreVote(from, to, term + 1, last, lastTerm);
             case 1 -> new PreVoteReply(from, to, term, status.term() + 1, VoteReason.GRANTED);
-            case 2 -> new RequestVote(from, to, term, last, lastTerm, false);
+            case 2 -> requestVote(from, to, term, last, lastTerm, false);
             case 3 -> new VoteReply(from, to, term, VoteReason.GRANTED);
-            case 4 -> new AppendReply(from, to, term, last, random.below(100));
+            case 4 -> appendReply(from, to, term, last, random.below(100));
             case 5 -> new AppendRejected(from, to, term, last, last - 1, lastTerm, 0);
             case 6 -> new ReadIndexRequest(from, to, term, random.below(100));
             default -> new ReadIndexReply(from, to, term, random.below(100), index);

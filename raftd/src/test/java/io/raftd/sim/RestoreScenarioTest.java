@@ -103,17 +103,21 @@ class RestoreScenarioTest {
 
     private Contents read(SimNode node) {
         CapturedReply<Contents> reply = new CapturedReply<>();
-        node.offer(new Input.Read(StoreReader.QUERY, false, new Reply<>() {
-            @Override
-            public void done(Answer store) {
-                reply.done(Contents.of((StoreReader) store));
-            }
+        node.offer(new Input.Read(
+                StoreReader.QUERY,
+                false,
+                new Reply<>() {
+                    @Override
+                    public void done(Answer store) {
+                        reply.done(Contents.of((StoreReader) store));
+                    }
 
-            @Override
-            public void refused(Refusal refusal) {
-                reply.refused(refusal);
-            }
-        }));
+                    @Override
+                    public void refused(Refusal refusal) {
+                        reply.refused(refusal);
+                    }
+                },
+                Runnable::run));
         cluster.await("the read is answered", 10 * SECOND, reply::isAnswered);
         return requireNonNull(reply.value());
     }

@@ -174,7 +174,7 @@ final class Scenario {
 
     CapturedReply<Answer> get(SimNode node, String key) {
         CapturedReply<Answer> reply = new CapturedReply<>();
-        node.offer(new Input.Read(new Query.Get(key.getBytes(UTF_8)), false, reply));
+        node.offer(new Input.Read(new Query.Get(key.getBytes(UTF_8)), false, reply, Runnable::run));
         return reply;
     }
 

@@ -171,7 +171,8 @@ final class SimClient {
                 StateMachine.Query query = call.kind() == Call.Kind.GET
                         ? new Query.Get(call.key().getBytes(UTF_8))
                         : StoreReader.QUERY;
-                node.offer(new Input.Read(query, false, node.atEndOfTurn(got(node, attempt))));
+                node.offer(new Input.Read(
+                        query, false, node.atEndOfTurn(got(node, attempt)), Runnable::run));
             } else if (!node.offer(new Input.Propose(
                     command, featureLevel, node.atEndOfTurn(written(node, attempt))))) {
                 answer(node, () -> refused(attempt, Reason.BUSY, null));

@@ -169,7 +169,7 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
             SimNode node = world.anyNode(random);
             send(
                     node,
-                    reply -> new Input.Read(StoreReader.QUERY, false, reply),
+                    reply -> new Input.Read(StoreReader.QUERY, false, reply, Runnable::run),
                     (StateMachine.Answer confirmed) -> requireNonNull(node.process())
                             .scan(LockKeys.queue(LockInvariants.LOCK)),
                     this::sawQueue);

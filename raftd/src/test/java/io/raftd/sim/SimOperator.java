@@ -179,7 +179,7 @@ final class SimOperator {
                 ask(leader, new Remove(new Name(learner.node(), learner.disk())));
             } else if (c.member(self) == null) {
                 Member member = new Member(self, own.address());
-                ask(leader, new AddLearner(member, before != null));
+                ask(leader, new AddLearner(member, before != null, 0, false));
             } else if (before != null) {
                 ask(leader, new Replace(new Name(before.node(), before.disk()), name));
             } else {

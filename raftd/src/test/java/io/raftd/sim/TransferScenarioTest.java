@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import static io.raftd.raft.PlainMessages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.HEARTBEAT;
 import static io.raftd.sim.Scenario.LONGEST_TIMEOUT;
@@ -12,7 +14,6 @@ import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.PreVote;
-import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.TimeoutNow;
 import io.raftd.raft.model.ReplicaId;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class TransferScenarioTest {
         cluster.network().drop(TimeoutNow.class::isInstance);
         CapturedReply<Long> reply = cluster.transfer(leader, named ? target.id() : null);
         cluster.run(HEARTBEAT);
-        cluster.deliver(new TimeoutNow(replica(leader), replica(third), term(leader)));
+        cluster.deliver(timeoutNow(replica(leader), replica(third), term(leader)));
         cluster.await("the request is answered", LONGEST_TIMEOUT, reply::isAnswered);
         assertThat(cluster.leader()).isSameAs(third);
         assertThat(reply.refusal()).isEqualTo(named ? Reason.UNSAFE : null);
@@ -113,7 +114,7 @@ class TransferScenarioTest {
         cluster.run(HEARTBEAT);
         assertThat(reply.isAnswered()).isFalse();
 
-        cluster.deliver(new RequestVote(voter, self, later, 1, 0, true));
+        cluster.deliver(requestVote(voter, self, later, 1, 0, true));
         cluster.await(
                 "the original leader leads again",
                 4 * LONGEST_TIMEOUT,

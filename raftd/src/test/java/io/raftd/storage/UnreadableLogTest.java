@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import static io.raftd.raft.PlainMessages.appendReply;
 import static io.raftd.storage.TestDirectory.FIRST;
 import static io.raftd.storage.TestRecords.CLUSTER;
 import static io.raftd.storage.TestRecords.N2;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.node.NewNodeOptions;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.SnapshotPolicy;
@@ -28,7 +30,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendRejected;
-import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.PreVoteReply;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.ReplicaId;
@@ -94,7 +95,7 @@ class UnreadableLogTest {
                 completed::add,
                 () -> new UUID(4, 4),
                 event -> {});
-        NodeOptions options = new NodeOptions(
+        NodeOptions options = NewNodeOptions.of(
                 "n1:7000",
                 List.of(),
                 Settings.of(ELECTION_TIMEOUT, ELECTION_TIMEOUT / 10),
@@ -163,7 +164,7 @@ class UnreadableLogTest {
         }
         sent.clear();
         StorageFailure failure = catchThrowableOfType(
-                StorageFailure.class, () -> turn(new AppendReply(N2, self, 2, 5, 0)));
+                StorageFailure.class, () -> turn(appendReply(N2, self, 2, 5, 0)));
 
         assertThat(failure.kind()).isEqualTo(kind);
         assertThat(sent)
@@ -179,7 +180,7 @@ class UnreadableLogTest {
         lead();
         turn(new AppendRejected(N2, self, 2, 21, 5, 1, 0));
         sent.clear();
-        turn(new AppendReply(N2, self, 2, 5, 0));
+        turn(appendReply(N2, self, 2, 5, 0));
         assertThat(sent)
                 .filteredOn(m -> m instanceof AppendEntries a && a.to().equals(N2))
                 .flatExtracting(m -> ((AppendEntries) m).entries())

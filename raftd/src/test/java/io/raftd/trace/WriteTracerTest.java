@@ -1,5 +1,7 @@
 package io.raftd.trace;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -142,7 +144,7 @@ class WriteTracerTest {
         append(2, 70);
         fsync(1, 2, 100, 5000);
         apply(1, 2, 5010);
-        Message.AppendReply reply = new Message.AppendReply(N1, N2, 7, 2, 0);
+        Message.AppendReply reply = appendReply(N1, N2, 7, 2, 0);
         assertThat(tracer.sending(reply)).isEqualTo(new FollowerTimes(1, 50, 4900, 15));
         assertThat(tracer.sending(reply)).isNull();
         assertThat(tracer.trace(1)).isNull();
@@ -211,8 +213,7 @@ class WriteTracerTest {
     }
 
     private Message message(ReplicaId to, long index) {
-        return new Message.AppendEntries(
-                N1, to, term, index - 1, term, 0, 0, 0, entries(index, index));
+        return appendEntries(N1, to, term, index - 1, term, 0, 0, 0, entries(index, index));
     }
 
     private void fsync(long first, long last, long start, long end) {
@@ -226,7 +227,7 @@ class WriteTracerTest {
 
     private void acknowledge(ReplicaId from, long match, long at, @Nullable FollowerTimes times) {
         now = at;
-        tracer.received(new Message.AppendReply(from, N1, term, match, 0), times);
+        tracer.received(appendReply(from, N1, term, match, 0), times);
     }
 
     private void apply(long first, long last, long at) {

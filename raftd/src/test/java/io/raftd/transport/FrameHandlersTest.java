@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +15,6 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
-import io.raftd.raft.model.Message;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
@@ -114,8 +114,7 @@ class FrameHandlersTest {
     void combinesSmallFramesIntoOneWrite() {
         EmbeddedChannel out = new EmbeddedChannel(new FrameEncoder());
         out.write(Frame.of(FrameKind.RESPONSE, 1, new byte[3], new byte[4]), out.voidPromise());
-        out.write(
-                new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 7), out.voidPromise());
+        out.write(timeoutNow(SampleMessages.N1, SampleMessages.N2, 7), out.voidPromise());
         out.write(
                 Frame.of(FrameKind.RESPONSE, 2, new byte[0], new byte[300_000]), out.voidPromise());
         assertThat(out.outboundMessages()).isEmpty();
@@ -132,7 +131,7 @@ class FrameHandlersTest {
         Frame last = back.readInbound();
         assertThat(first.id()).isEqualTo(1);
         assertThat(MessageCodec.decode(message, SampleMessages.N1, SampleMessages.N2))
-                .isEqualTo(new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 7));
+                .isEqualTo(timeoutNow(SampleMessages.N1, SampleMessages.N2, 7));
         assertThat(last.body()).hasSize(300_000);
         back.finish();
         out.finish();

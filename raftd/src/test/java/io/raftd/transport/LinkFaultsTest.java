@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,11 +29,11 @@ class LinkFaultsTest {
     private final TestNode n2 = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, 0);
 
     private static Message to2(long term) {
-        return new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, term);
+        return timeoutNow(SampleMessages.N1, SampleMessages.N2, term);
     }
 
     private static Message to1(long term) {
-        return new Message.TimeoutNow(SampleMessages.N2, SampleMessages.N1, term);
+        return timeoutNow(SampleMessages.N2, SampleMessages.N1, term);
     }
 
     private static List<Long> terms(TestNode node) {

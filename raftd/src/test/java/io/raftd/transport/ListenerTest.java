@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -169,7 +170,7 @@ class ListenerTest {
         assertRefused(ErrorCode.INVALID, "has no port", peer(h -> h.setAddress("here")));
         assertRefused(
                 ErrorCode.INVALID,
-                "255 characters",
+                "the limit is 255",
                 peer(h -> h.setAddress("a".repeat(300) + ":1")));
         assertRefused(
                 ErrorCode.MISMATCH,
@@ -237,8 +238,8 @@ class ListenerTest {
         TestClient peer = peer(h -> h);
         assertThat(peer.frame().kind()).isEqualTo(FrameKind.WELCOME);
         List<Entry> entries = SampleMessages.entries(13, 7, 1, 10_000);
-        ByteBuffer message = encoded(new Message.AppendEntries(
-                SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, entries));
+        ByteBuffer message = encoded(
+                appendEntries(SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, entries));
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             peer.send(next(message, 100));
             return node.receiving.size() >= 3;

@@ -1,5 +1,9 @@
 package io.raftd.transport;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.requestVote;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,9 +42,9 @@ class MessageCodecTest {
                 Stream.of(
                         new Message.PreVote(A, B, 7, 12, 6),
                         new Message.PreVote(A, B, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE),
-                        new Message.RequestVote(A, B, 7, 12, 6, true),
-                        new Message.RequestVote(A, B, 1, 1, 0, false),
-                        new Message.AppendReply(A, B, 7, 12, 99),
+                        requestVote(A, B, 7, 12, 6, true),
+                        requestVote(A, B, 1, 1, 0, false),
+                        appendReply(A, B, 7, 12, 99),
                         new Message.AppendReply(A, B, 7, 12, 99, true, 0),
                         new Message.TimeoutNow(A, B, 7, HandoverCause.PRIORITY),
                         new Message.RequestVote(A, B, 7, 12, 6, true, HandoverCause.REQUESTED),
@@ -49,12 +53,12 @@ class MessageCodecTest {
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99, true),
                         new Message.LogLost(A, B, 7, 0x1122334455667788L),
                         new Message.LogEnd(A, B, 7, 0x1122334455667788L, 12),
-                        new Message.TimeoutNow(A, B, 7),
+                        timeoutNow(A, B, 7),
                         new Message.ReadIndexRequest(A, B, 7, 4),
                         new Message.ReadIndexReply(A, B, 7, 4, 120L),
                         new Message.ReadIndexReply(A, B, 7, 4, 0L),
                         new Message.ReadIndexReply(A, B, 7, 4, null),
-                        new Message.AppendEntries(A, B, 7, 12, 6, 11, 99, 5000, List.of())),
+                        appendEntries(A, B, 7, 12, 6, 11, 99, 5000, List.of())),
                 Stream.of(VoteReason.values())
                         .flatMap(reason -> Stream.of(
                                 new Message.PreVoteReply(A, B, 7, 8, reason),
@@ -196,11 +200,11 @@ class MessageCodecTest {
 
     private static Message.AppendEntries append(
             long prevIndex, long prevTerm, List<Entry> entries) {
-        return new Message.AppendEntries(A, B, 7, prevIndex, prevTerm, 11, 99, 5000, entries);
+        return appendEntries(A, B, 7, prevIndex, prevTerm, 11, 99, 5000, entries);
     }
 
     private static Message.AppendEntries append(long term, long prevIndex, long prevTerm) {
-        return new Message.AppendEntries(A, B, term, prevIndex, prevTerm, 11, 99, 5000, List.of());
+        return appendEntries(A, B, term, prevIndex, prevTerm, 11, 99, 5000, List.of());
     }
 
     private static int compare(Entry a, Entry b) {

@@ -1,5 +1,8 @@
 package io.raftd.transport;
 
+import static io.raftd.raft.PlainMessages.appendEntries;
+import static io.raftd.raft.PlainMessages.appendReply;
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,8 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PeerLinksTest {
     private static final Duration SOON = Duration.ofSeconds(20);
-    private static final Message HELLO =
-            new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 7);
+    private static final Message HELLO = timeoutNow(SampleMessages.N1, SampleMessages.N2, 7);
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final TestNode n1 = node(SampleMessages.N1, SampleMessages.CLUSTER, 0);
@@ -80,7 +82,7 @@ class PeerLinksTest {
         sender.connect(n2.member());
         sender.sendUntilReceived(HELLO, n2);
         for (int i = 0; i < 50; i++) {
-            sender.send(new Message.AppendEntries(
+            sender.send(appendEntries(
                     SampleMessages.N1,
                     SampleMessages.N2,
                     7,
@@ -130,8 +132,7 @@ class PeerLinksTest {
         leader.sendUntilReceived(HELLO, n2);
 
         copy.connect(leader.member());
-        copy.sendUntilReceived(
-                new Message.TimeoutNow(SampleMessages.N2, SampleMessages.N1, 7), leader);
+        copy.sendUntilReceived(timeoutNow(SampleMessages.N2, SampleMessages.N1, 7), leader);
 
         assertThat(leader.met)
                 .containsOnly(new Input.Met(SampleMessages.N2, TestNode.CAPABILITIES));
@@ -246,11 +247,10 @@ class PeerLinksTest {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         n1.connect(new Member(SampleMessages.N2, refusingAddress()));
         n2.connect(n1.member());
-        n1.sendUntilReceived(
-                new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
+        n1.sendUntilReceived(appendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
         Message vote =
                 new Message.VoteReply(SampleMessages.N1, SampleMessages.N2, 1, VoteReason.GRANTED);
-        Message later = new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 2, 0);
+        Message later = appendReply(SampleMessages.N1, SampleMessages.N2, 1, 2, 0);
         n1.send(vote);
         n1.send(later);
         await().until(() -> n2.received.contains(new Input.Received(later)));
@@ -272,7 +272,7 @@ class PeerLinksTest {
         n2.advertise(advertisesOldAddress ? old : refusingAddress());
         n1.connect(new Member(SampleMessages.N2, old));
         n2.connect(n1.member());
-        Message answer = new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0);
+        Message answer = appendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0);
 
         n1.sendUntilReceived(answer, n2);
 
@@ -298,8 +298,7 @@ class PeerLinksTest {
 
         n1.connect(new Member(SampleMessages.N2, refusingAddress()));
         n2.connect(n1.member());
-        n1.sendUntilReceived(
-                new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
+        n1.sendUntilReceived(appendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
         await("a leader that has moved hears it too")
                 .until(() -> new PeerHealth(false, Set.of(SampleMessages.N2.disk()), reached)
                         .equals(n2.health));
@@ -445,7 +444,7 @@ class PeerLinksTest {
         // If n2 called back only after its removal, it would get a new link.
         await().until(() -> sender.met.size() >= 2);
         sender.connect();
-        Message last = new Message.TimeoutNow(SampleMessages.N1, SampleMessages.N2, 8);
+        Message last = timeoutNow(SampleMessages.N1, SampleMessages.N2, 8);
         sender.send(last);
         await().until(() -> n2.received.contains(new Input.Received(last)));
     }
@@ -512,8 +511,7 @@ class PeerLinksTest {
         n1.connect(new Member(SampleMessages.N2, "127.0.0.1:" + relay.port()));
         n1.sendUntilReceived(HELLO, n2);
         List<Entry> large = SampleMessages.entries(13, 7, 1, 1_000_000);
-        n1.send(new Message.AppendEntries(
-                SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large));
+        n1.send(appendEntries(SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large));
         await().atMost(SOON).until(() -> !appends(n2).isEmpty());
         assertThat(n2.receiving).contains(SampleMessages.N1);
         assertThat(relay.accepted()).isEqualTo(1);
@@ -522,8 +520,8 @@ class PeerLinksTest {
     @Test
     void dropsMessagesWhenWriteBufferIsFull() throws IOException {
         List<Entry> large = SampleMessages.entries(13, 7, 1, 1 << 20);
-        Message append = new Message.AppendEntries(
-                SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large);
+        Message append =
+                appendEntries(SampleMessages.N1, SampleMessages.N2, 7, 12, 6, 11, 0, 5, large);
         TestNode sender = nodeWithLongTimeout(SampleMessages.N1);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             sender.connect(new Member(SampleMessages.N2, "127.0.0.1:" + port.getLocalPort()));

@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import static io.raftd.raft.PlainMessages.timeoutNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.raft.model.Configuration;
-import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.AuditTrail;
@@ -98,7 +98,7 @@ class PeerTlsTest {
 
     private static void assertConnects(TestNode from, TestNode to) {
         from.connect(to.member());
-        from.sendUntilReceived(new Message.TimeoutNow(from.self, to.self, 7), to);
+        from.sendUntilReceived(timeoutNow(from.self, to.self, 7), to);
     }
 
     private static void assertRefused(TestNode from, TestNode to, String problem) {

@@ -5,7 +5,6 @@ import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.ForcedInstall;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
@@ -78,11 +77,6 @@ public sealed interface Input {
             return new Propose(command, featureLevel, 0, Shared.URGENT, 0, reply);
         }
 
-        /** Creates a proposal for a command that every version of raftd supports. */
-        public Propose(byte[] command, Reply<Result> reply) {
-            this(command, Configuration.FIRST_LEVEL, reply);
-        }
-
         /** Returns the size of the log entry that will hold the command. */
         public int bytes() {
             return Entry.HEADER + command.length;
@@ -112,11 +106,6 @@ public sealed interface Input {
      */
     record Read(Query query, boolean stale, Reply<Answer> reply, Executor executor)
             implements Request {
-        /** Creates a read that is answered as soon as the state is recent enough. */
-        public Read(Query query, boolean stale, Reply<Answer> reply) {
-            this(query, stale, reply, Runnable::run);
-        }
-
         @Override
         public void deliverTo(InputHandler handler) {
             handler.on(this);

@@ -42,11 +42,6 @@ public sealed interface MembershipChange {
      */
     record AddLearner(Member member, boolean inPlace, int featureLevel, boolean takesAddress)
             implements MembershipChange {
-        /** Adds a learner whose feature level is unknown. */
-        public AddLearner(Member member, boolean inPlace) {
-            this(member, inPlace, 0, false);
-        }
-
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.addLearner(this);

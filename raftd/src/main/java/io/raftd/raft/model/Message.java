@@ -61,17 +61,6 @@ public sealed interface Message {
             boolean transfer,
             HandoverCause cause)
             implements Message {
-        /** Creates a request without a particular cause. */
-        public RequestVote(
-                ReplicaId from,
-                ReplicaId to,
-                long term,
-                long lastIndex,
-                long lastTerm,
-                boolean transfer) {
-            this(from, to, term, lastIndex, lastTerm, transfer, HandoverCause.OTHER);
-        }
-
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.requestVote(this);
@@ -123,31 +112,6 @@ public sealed interface Message {
             }
         }
 
-        /** Creates a message for a receiver that is not known to have acknowledged anything. */
-        public AppendEntries(
-                ReplicaId from,
-                ReplicaId to,
-                long term,
-                long prevIndex,
-                long prevTerm,
-                long commit,
-                long round,
-                long clusterTimeMs,
-                List<Entry> entries) {
-            this(
-                    from,
-                    to,
-                    term,
-                    prevIndex,
-                    prevTerm,
-                    commit,
-                    round,
-                    clusterTimeMs,
-                    0,
-                    null,
-                    entries);
-        }
-
         public AppendEntries withoutEntries() {
             return new AppendEntries(
                     from,
@@ -188,11 +152,6 @@ public sealed interface Message {
             implements Message {
         /** The priority of a replica that has none configured. */
         public static final int DEFAULT_PRIORITY = 50;
-
-        /** Creates a reply from a replica of the default priority whose disk is not full. */
-        public AppendReply(ReplicaId from, ReplicaId to, long term, long match, long round) {
-            this(from, to, term, match, round, false, DEFAULT_PRIORITY);
-        }
 
         @Override
         public <R> R accept(Handler<R> handler) {
@@ -296,11 +255,6 @@ public sealed interface Message {
     /** Asks the target of a leadership transfer to start an election immediately (3.10). */
     record TimeoutNow(ReplicaId from, ReplicaId to, long term, HandoverCause cause)
             implements Message {
-        /** Creates a request without a particular cause. */
-        public TimeoutNow(ReplicaId from, ReplicaId to, long term) {
-            this(from, to, term, HandoverCause.OTHER);
-        }
-
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.timeoutNow(this);

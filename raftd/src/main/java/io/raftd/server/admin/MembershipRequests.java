@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes client requests for membership changes, and encodes the results. */
 public final class MembershipRequests {
-    private static final int MAX_ADDRESS = 255;
 
     private MembershipRequests() {}
 
@@ -123,10 +122,6 @@ public final class MembershipRequests {
 
     private static String address(String text) {
         Endpoint.parseStored(text);
-        if (text.length() > MAX_ADDRESS) {
-            throw new IllegalArgumentException("the address has " + text.length()
-                    + " characters; the limit is " + MAX_ADDRESS);
-        }
         return text;
     }
 
