@@ -20,8 +20,8 @@ import org.awaitility.Awaitility;
 
 /** The processes of a {@link Subject}. Closing kills them and deletes their data. */
 final class Cluster implements AutoCloseable {
-    /** The initial members, one that is added, and one that is restored from a backup. */
-    static final int MAX_NODES = Subject.NODES + 2;
+    /** The initial members, two that are added, and one that is restored from a backup. */
+    static final int MAX_NODES = Subject.NODES + 3;
 
     private static final byte[] SMALL = new byte[1];
 

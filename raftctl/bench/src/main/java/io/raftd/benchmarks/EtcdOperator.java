@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Does an operator's jobs with etcdctl and etcdutl, which must lie beside etcd. */
 final class EtcdOperator implements Operator {
@@ -65,7 +67,9 @@ final class EtcdOperator implements Operator {
         if (!added.find()) {
             throw new IOException("etcdctl names no new member: " + output);
         }
-        String members = Subject.members(n -> peerUrl(cluster, n)) + ",n" + node + "=" + url;
+        String members = IntStream.rangeClosed(0, node)
+                .mapToObj(n -> "n" + n + "=" + peerUrl(cluster, n))
+                .collect(Collectors.joining(","));
         start(cluster, node, "--initial-cluster=" + members, "--initial-cluster-state=existing");
         List<String> promote = etcdctl(port, "member", "promote", added.group(1));
         Cluster.await(PROMOTION_INTERVAL, () -> {

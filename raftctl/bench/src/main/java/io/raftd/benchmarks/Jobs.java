@@ -31,8 +31,11 @@ final class Jobs {
     /** etcd refuses a new member until all others have been connected for 5 s. */
     private static final Duration CONNECTED = Duration.ofSeconds(6);
 
+    private static final Duration QUIET = Duration.ofMinutes(1);
+
     private static final int ADDED = Subject.NODES;
-    private static final int RESTORED = Subject.NODES + 1;
+    private static final int ADDED_LATER = Subject.NODES + 1;
+    private static final int RESTORED = Subject.NODES + 2;
 
     private final Path directory;
     private final Pace pace;
@@ -78,6 +81,16 @@ final class Jobs {
         int leader = cluster.leader();
         int port = cluster.port(leader);
         int follower = (leader + 1) % Subject.NODES;
+        Thread.sleep(CONNECTED.toMillis());
+        round.beside(port, "Add a voter, until it reads", () -> {
+            operator.addVoter(cluster, port, ADDED);
+            awaitRead(cluster.port(ADDED));
+        });
+        Thread.sleep(QUIET.toMillis());
+        round.beside(port, "The same after a quiet minute", () -> {
+            operator.addVoter(cluster, port, ADDED_LATER);
+            awaitRead(cluster.port(ADDED_LATER));
+        });
         round.beside(port, "Save a backup", () -> Programs.run(operator.save(port, backup)));
         round.beside(port, "Verify a backup", () -> Programs.run(operator.verify(backup)));
         round.beside(port, "List all keys", () -> Programs.run(operator.list(port, PREFIX)));
@@ -86,12 +99,8 @@ final class Jobs {
             cluster.start(follower);
             awaitRead(cluster.port(follower));
         });
-        Thread.sleep(CONNECTED.toMillis());
-        round.beside(port, "Add a voter, until it reads", () -> {
-            operator.addVoter(cluster, port, ADDED);
-            awaitRead(cluster.port(ADDED));
-        });
         cluster.stop(ADDED);
+        cluster.stop(ADDED_LATER);
         round.beside(port, "Delete all keys", () -> {
             operator.delete(port, PREFIX);
             awaitRead(port);
