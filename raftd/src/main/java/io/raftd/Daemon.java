@@ -422,7 +422,7 @@ final class Daemon {
             return ports.with(
                     ports.storage(),
                     ports.repair(),
-                    new PacedSnapshots(ports.snapshots(), this::pause, disk::busy),
+                    new PacedSnapshots(ports.snapshots(), this::pause, disk::busy, this::nanoTime),
                     ports.machine(),
                     ports.events());
         }

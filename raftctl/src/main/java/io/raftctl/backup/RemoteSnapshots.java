@@ -3,7 +3,7 @@ package io.raftctl.backup;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.cluster.SnapshotWatch;
+import io.raftctl.cluster.TransferWatch;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
@@ -103,6 +103,16 @@ public final class RemoteSnapshots {
         return take(minIndex, false, progress);
     }
 
+    /** Shows the node's pass over a snapshot file, and returns whether it reports one. */
+    private boolean showWork(ProgressReporter progress) {
+        Status status = watchWork();
+        if (status == null || !status.hasSnapshotWork()) {
+            return false;
+        }
+        TransferWatch.Activity.of(status.getNode(), status.getSnapshotWork()).show(progress);
+        return true;
+    }
+
     /** With {@code early}, the result may be {@linkplain #isFinished unfinished}. */
     public SnapshotInfo take(long minIndex, boolean early, ProgressReporter progress) {
         Request.Builder take = Request.newBuilder()
@@ -113,7 +123,7 @@ public final class RemoteSnapshots {
                 deadline.recordProgress();
                 return outcome.response().getSnapshotTaken();
             }
-            if (!SnapshotWatch.show(watchWork(), progress)) {
+            if (!showWork(progress)) {
                 progress.show(0, 1, node + " is writing a snapshot");
             }
             deadline.awaitRetry(failure(outcome));
@@ -161,7 +171,7 @@ public final class RemoteSnapshots {
                         .setOffset(offset)
                         .setMaxBytes(PART_BYTES));
         while (true) {
-            Outcome outcome = ask(request, () -> SnapshotWatch.show(watchWork(), progress));
+            Outcome outcome = ask(request, () -> showWork(progress));
             Part part = new Part(
                     outcome.response().getSnapshotRead(), outcome.body().toByteArray());
             if (!continues(part, snapshot, offset)) {

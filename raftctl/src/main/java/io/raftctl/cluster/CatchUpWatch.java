@@ -7,7 +7,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
  * for ever.
  */
 public final class CatchUpWatch {
-    /** How often a member may go through a snapshot that it has received. */
-    private static final int PASSES = 4;
-
     /** The slowest rate at which a starting node is expected to load its data. */
     private static final long LOADED_BYTES_PER_SECOND = 8 << 20;
 
@@ -55,7 +51,7 @@ public final class CatchUpWatch {
                 advanced |= members.computeIfAbsent(
                                 status.getDisk(),
                                 disk -> new Member(committed, status.getAppliedIndex()))
-                        .hasAdvanced(node, status);
+                        .hasAdvanced(view, node, status);
             }
         }
         return advanced || mayBeStarting(view);
@@ -78,39 +74,21 @@ public final class CatchUpWatch {
 
     private final class Member {
         private final long goal;
-        private final SnapshotWatch snapshots = new SnapshotWatch();
+        private final TransferWatch transfer = new TransferWatch();
         private long applied;
-        private long received;
-
-        /**
-         * The most work on snapshots that counts, so that a transfer which keeps failing does not.
-         */
-        private long maxWorkedBytes = Long.MAX_VALUE;
 
         Member(long goal, long applied) {
             this.goal = goal;
             this.applied = applied;
         }
 
-        boolean hasAdvanced(NodeView node, Status status) {
-            if (status.getAppliedIndex() >= goal && !SnapshotWatch.isLoading(node)) {
+        boolean hasAdvanced(ClusterView view, NodeView node, Status status) {
+            if (status.getAppliedIndex() >= goal && !TransferWatch.isUnderWay(node)) {
                 return false;
             }
-            var transfer = node.transfer();
-            long bytes = transfer == null ? 0 : transfer.doneBytes();
-            if (transfer != null && bytes > received) {
-                maxWorkedBytes = status.getSnapshotWrittenBytes() + PASSES * transfer.totalBytes();
-            }
-            if (snapshots.hasAdvanced(node) && status.getSnapshotWrittenBytes() <= maxWorkedBytes) {
-                SnapshotTransfer work = status.getSnapshotWork();
-                if (status.hasSnapshotWork()) {
-                    show(
-                            node.name() + " is " + work.getKind(),
-                            work.getDoneBytes(),
-                            work.getTotalBytes());
-                }
-            } else if (transfer != null && bytes > received) {
-                show(node.name() + " receives", bytes, transfer.totalBytes());
+            TransferWatch.Activity activity = TransferWatch.activity(view, node);
+            if (activity != null && transfer.hasAdvanced(view, node)) {
+                progress.show(activity.doneBytes(), activity.totalBytes(), activity.text());
             } else if (status.getAppliedIndex() > applied) {
                 progress.show(
                         status.getAppliedIndex(),
@@ -125,12 +103,7 @@ public final class CatchUpWatch {
                 return false;
             }
             applied = Math.max(applied, status.getAppliedIndex());
-            received = Math.max(received, bytes);
             return true;
-        }
-
-        private void show(String activity, long done, long total) {
-            progress.show(done, total, activity + " a snapshot: " + Phrases.sizeOf(done, total));
         }
     }
 }

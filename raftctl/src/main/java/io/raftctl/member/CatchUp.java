@@ -6,13 +6,11 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.cluster.SnapshotWatch;
-import io.raftctl.cluster.TransferRestarts;
+import io.raftctl.cluster.TransferWatch;
 import io.raftctl.diagnosis.Findings;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.LogStats;
@@ -44,18 +42,8 @@ final class CatchUp {
     /** The average size of a log entry, or null until the leader's log statistics are requested. */
     private @Nullable Long bytesPerEntry;
 
-    /**
-     * The remaining work at one moment. It is measured in bytes during a snapshot transfer, and in
-     * entries at other times.
-     */
-    private record Sample(long at, boolean snapshot, long left) {}
-
-    /** The learner's match index and the number of snapshot bytes it has received. */
-    private record Reached(long match, long bytes) {
-        boolean isBeyond(Reached earlier) {
-            return match > earlier.match || bytes > earlier.bytes;
-        }
-    }
+    /** The number of entries that the learner lacked at one moment. */
+    private record Sample(long at, long left) {}
 
     CatchUp(Globals globals, ClusterProbe probe, Duration stallTimeout, Deadline deadline) {
         this.globals = globals;
@@ -69,16 +57,14 @@ final class CatchUp {
         samples.clear();
         bytesPerEntry = null;
         Deadline stall = globals.deadline(stallTimeout);
-        Reached reached = new Reached(0, 0);
-        SnapshotWatch sender = new SnapshotWatch();
-        SnapshotWatch receiver = new SnapshotWatch();
-        TransferRestarts restarts = new TransferRestarts();
+        long reached = 0;
+        TransferWatch transfer = new TransferWatch();
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
                 ClusterView view = probe.view(Inquiry.STATUS.quick().within(PROBE_TIMEOUT));
                 NodeView node = find(view, learner);
                 JoinStep step = JoinStep.of(view, node);
-                if (step == JoinStep.READY && !SnapshotWatch.isLoading(node)) {
+                if (step == JoinStep.READY && !TransferWatch.isUnderWay(node)) {
                     return;
                 }
                 if (step == JoinStep.SUPERSEDED) {
@@ -86,18 +72,12 @@ final class CatchUp {
                             ErrorCode.MISMATCH,
                             learner.getNode() + " has lost its disk while it caught up");
                 }
-                Reached next = reached(node);
-                if (next.isBeyond(reached)) {
-                    sender.reset();
-                    receiver.reset();
-                }
-                boolean moves = next.isBeyond(reached)
-                        || receiver.hasAdvanced(node)
-                        || sender.hasAdvanced(view.leaderNode());
-                if (!restarts.areEndless(node, Long.MAX_VALUE) && moves) {
+                NodeView.Progress stored = node == null ? null : node.progress();
+                long match = stored == null ? 0 : stored.matchIndex();
+                if (transfer.hasAdvanced(view, node) || match > reached) {
                     stall = globals.deadline(stallTimeout);
                 }
-                reached = next;
+                reached = match;
                 show(progress, view, node, globals.machine().nanoTime());
                 check(stall, view, learner.getNode(), node);
                 globals.pause(INTERVAL);
@@ -121,14 +101,6 @@ final class CatchUp {
                 .filter(node -> MemberArguments.exactly(node).equals(learner))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static Reached reached(@Nullable NodeView node) {
-        NodeView.Progress progress = node == null ? null : node.progress();
-        Transfer transfer = node == null ? null : node.transfer();
-        return new Reached(
-                progress == null ? 0 : progress.matchIndex(),
-                transfer == null ? 0 : transfer.doneBytes());
     }
 
     private void check(Deadline stall, ClusterView view, String id, @Nullable NodeView node) {
@@ -168,38 +140,25 @@ final class CatchUp {
     private void show(ProgressReporter bar, ClusterView view, @Nullable NodeView node, long now) {
         NodeView leader = view.leaderNode();
         NodeView.Progress progress = node == null ? null : node.progress();
-        if (node == null
-                || progress == null
-                || leader == null
-                || SnapshotWatch.show(node.status(), bar)) {
+        if (node == null || progress == null || leader == null) {
             return;
         }
-        Transfer transfer = node.transfer();
+        TransferWatch.Activity transfer = TransferWatch.activity(view, node);
         if (transfer != null) {
-            long left = transfer.totalBytes() - transfer.doneBytes();
-            Long measured = millisLeft(new Sample(now, true, left));
-            Long millis = measured != null ? measured : transfer.etaMs();
-            bar.show(
-                    transfer.doneBytes(),
-                    transfer.totalBytes(),
-                    node.name() + " receives a snapshot: "
-                            + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes())
-                            + (millis == null ? "" : ", " + roughly(millis) + " left"));
+            samples.clear();
+            transfer.show(bar);
             return;
         }
         long left = progress.lagEntries();
-        Long millis = millisLeft(new Sample(now, false, left));
+        Long millis = millisLeft(new Sample(now, left));
         bar.show(
                 progress.matchIndex(),
                 progress.matchIndex() + left,
                 node.name() + " is catching up: " + Phrases.count(left, "entry", "entries")
                         + " left"
-                        + (millis == null ? bytes(leader.name(), left) : ", " + roughly(millis)));
-    }
-
-    /** Formats an estimated duration, rounded up to whole seconds. */
-    private static String roughly(long millis) {
-        return "about " + Phrases.duration(Math.max(1, (millis + 999) / 1000) * 1000);
+                        + (millis == null
+                                ? bytes(leader.name(), left)
+                                : ", " + TransferWatch.roughly(millis)));
     }
 
     /** Formats the estimated size of the entries, or returns "" if there is no estimate. */
@@ -234,7 +193,7 @@ final class CatchUp {
      * no progress in that period.
      */
     private @Nullable Long millisLeft(Sample latest) {
-        samples.removeIf(s -> s.snapshot != latest.snapshot || latest.at - s.at > WINDOW);
+        samples.removeIf(s -> latest.at - s.at > WINDOW);
         samples.add(latest);
         Sample first = samples.element();
         double seconds = (latest.at - first.at) / 1e9;

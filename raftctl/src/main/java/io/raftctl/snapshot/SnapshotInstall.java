@@ -2,20 +2,18 @@ package io.raftctl.snapshot;
 
 import io.raftctl.backup.RemoteSnapshots;
 import io.raftctl.backup.TransferDeadline;
-import io.raftctl.backup.TransferMeter;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftctl.cluster.SnapshotWatch;
 import io.raftctl.cluster.Store;
-import io.raftctl.cluster.TransferRestarts;
+import io.raftctl.cluster.TransferWatch;
 import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.NodeView.Transfer;
+import io.raftd.names.TransferResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
@@ -23,13 +21,14 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotSent;
 import io.raftd.protocol.wire.Status;
+import io.raftd.protocol.wire.TransferReport;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
-/** Makes the leader send a snapshot to a member, shows the progress, and finds out what arrived. */
+/** Makes the leader send a snapshot to a member, and follows the transfer to its result. */
 final class SnapshotInstall {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -48,9 +47,7 @@ final class SnapshotInstall {
     private final ClusterProbe probe;
     private final NodeView member;
     private final TransferDeadline deadline;
-    private final SnapshotWatch sender = new SnapshotWatch();
-    private final SnapshotWatch receiver = new SnapshotWatch();
-    private final TransferRestarts restarts = new TransferRestarts();
+    private final TransferWatch transfer = new TransferWatch();
     private long reached = -1;
 
     /** What has become of the member's state. */
@@ -60,7 +57,7 @@ final class SnapshotInstall {
         INSTALLED,
         /** It got the entries from the log before the snapshot had arrived. */
         OVERTAKEN,
-        /** It has all entries now, but has restarted or did not say how it got them. */
+        /** It has all entries now, but does not say how it got them. */
         CAUGHT_UP
     }
 
@@ -82,14 +79,12 @@ final class SnapshotInstall {
                 return new Result(Outcome.UNCHANGED, sent.getSnapshot());
             }
             globals.invocation().changed();
-            TransferMeter meter = meter(progress);
-            while (!sent.getUnchanged()
-                    && !watch(progress, meter, sent.getSnapshot().getIndex())) {
+            long first = sent.getSnapshot().getIndex();
+            while (!sent.getUnchanged() && !watch(progress, sent.getSnapshot().getIndex())) {
                 // A new leader sends its own newest snapshot.
                 sent = sendNewest(progress);
             }
-            awaitLoad(progress);
-            return new Result(outcome(), sent.getSnapshot());
+            return new Result(outcome(awaitResult(progress), first), sent.getSnapshot());
         }
     }
 
@@ -141,15 +136,14 @@ final class SnapshotInstall {
                 Step.note("to be sure of a new state:")
                         .command("snapshot", "install", member.name(), "--force"));
         try (ProgressReporter progress = globals.progress()) {
-            TransferMeter meter = meter(progress);
             SnapshotSent sent = demand(leader, 0, progress);
             globals.invocation().changed();
             progress.show(0, 1, "the leader takes a snapshot");
             while (!sent.hasSnapshot()) {
-                watch(progress, meter, sent.getBarrier());
+                watch(progress, sent.getBarrier());
                 sent = demand(leader, sent.getBarrier(), progress);
             }
-            awaitLoad(progress);
+            awaitResult(progress);
             return new Result(Outcome.INSTALLED, sent.getSnapshot());
         }
     }
@@ -173,10 +167,6 @@ final class SnapshotInstall {
         }
     }
 
-    private TransferMeter meter(ProgressReporter progress) {
-        return new TransferMeter(progress, member.name() + " receives a snapshot");
-    }
-
     private SnapshotSend.Builder request() {
         SnapshotSend.Builder send = SnapshotSend.newBuilder().setNode(String.valueOf(member.id()));
         if (member.diskId() != null) {
@@ -192,34 +182,20 @@ final class SnapshotInstall {
     }
 
     /** Pauses, shows the progress, and returns whether the member has the entry at an index. */
-    private boolean watch(ProgressReporter progress, TransferMeter meter, long index) {
+    private boolean watch(ProgressReporter progress, long index) {
         globals.pause(INTERVAL);
-        ClusterView view = probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT));
+        ClusterView view = poll(progress);
         NodeView now = view.member(member.name());
-        Transfer transfer = now == null ? null : now.transfer();
         long match = now == null || now.progress() == null ? 0 : now.progress().matchIndex();
         Status status = now == null ? null : now.status();
         if (status != null && !status.getSnapshotObstacle().isEmpty()) {
             throw new Failure(ErrorCode.FAILED, member.name() + " " + status.getSnapshotObstacle())
                     .withNext("remove that cause, and run this command again");
         }
-        NodeView leader = view.leaderNode();
-        if (transfer == null) {
-            SnapshotWatch.show(leader == null ? null : leader.status(), progress);
-        } else if (!SnapshotWatch.show(now == null ? null : now.status(), progress)) {
-            meter.show(transfer.doneBytes(), transfer.totalBytes());
-        }
-        long further = (transfer == null ? 0 : transfer.doneBytes()) + Math.min(match, index);
-        if (further > reached || isTaking(leader, index)) {
-            sender.reset();
-            receiver.reset();
-        }
-        boolean moves =
-                further > reached || receiver.hasAdvanced(now) || sender.hasAdvanced(leader);
-        if (!restarts.areEndless(now, index) && moves) {
+        if (Math.min(match, index) > reached) {
+            reached = Math.min(match, index);
             deadline.recordProgress();
         }
-        reached = further;
         deadline.check(new Failure(
                         ErrorCode.WAIT_TIMED_OUT,
                         member.name()
@@ -231,40 +207,42 @@ final class SnapshotInstall {
     }
 
     /** Waits until the member has loaded the new state, and so serves its clients again. */
-    private void awaitLoad(ProgressReporter progress) {
+    private TransferReport awaitResult(ProgressReporter progress) {
         ifInterrupted(
                 "the transfer is over, and " + member.name() + " finishes by itself",
                 Step.run("status"));
         deadline.recordProgress();
-        for (NodeView now = poll(); now != null && SnapshotWatch.isLoading(now); now = poll()) {
-            SnapshotWatch.show(now.status(), progress);
-            if (receiver.hasAdvanced(now)) {
-                deadline.recordProgress();
+        while (true) {
+            NodeView now = poll(progress).member(member.name());
+            if (!TransferWatch.isUnderWay(now)) {
+                return TransferWatch.report(now);
             }
             deadline.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT, member.name() + " has not loaded the snapshot"));
         }
     }
 
-    private @Nullable NodeView poll() {
-        return probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT)).member(member.name());
-    }
-
-    private static boolean isTaking(@Nullable NodeView leader, long index) {
-        Status status = leader == null ? null : leader.status();
-        return status != null && status.getSnapshotIndex() < index;
-    }
-
-    private Outcome outcome() {
-        NodeView now = poll();
-        Status after = now == null ? null : now.status();
-        Status before = member.status();
-        if (before == null || after == null) {
-            return Outcome.CAUGHT_UP;
+    /** Asks the nodes, and shows and records the transfer's progress. */
+    private ClusterView poll(ProgressReporter progress) {
+        ClusterView view = probe.view(Inquiry.STATUS.quick().within(POLL_TIMEOUT));
+        NodeView now = view.member(member.name());
+        TransferWatch.Activity activity = TransferWatch.activity(view, now);
+        if (activity != null) {
+            activity.show(progress);
         }
-        if (after.getInstalledIndex() > before.getInstalledIndex()) {
+        if (transfer.hasAdvanced(view, now)) {
+            deadline.recordProgress();
+        }
+        return view;
+    }
+
+    /** A report about a snapshot below {@code first}, or one that is no news, says nothing. */
+    private Outcome outcome(TransferReport report, long first) {
+        boolean news = report.getIndex() >= first
+                || !report.equals(TransferWatch.report(member)) && report.getIndex() > 0;
+        if (news && TransferResult.INSTALLED.is(report.getResult())) {
             return Outcome.INSTALLED;
         }
-        return after.getUptimeMs() < before.getUptimeMs() ? Outcome.CAUGHT_UP : Outcome.OVERTAKEN;
+        return news ? Outcome.OVERTAKEN : Outcome.CAUGHT_UP;
     }
 }

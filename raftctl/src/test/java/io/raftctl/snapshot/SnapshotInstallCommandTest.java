@@ -15,9 +15,12 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotSent;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.protocol.wire.TransferReport;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,8 +69,27 @@ class SnapshotInstallCommandTest {
                         Answer.of(Response.newBuilder().setStatus(change.apply(node.status()))));
     }
 
+    private void n3Reports(Supplier<TransferReport.Builder> report) {
+        reporting(status -> status.getNode().equals("n3") && !asked.isEmpty()
+                ? status.setTransferReport(report.get().setIndex(150))
+                : status);
+    }
+
+    private static TransferReport.Builder loading(long doneBytes) {
+        return TransferReport.newBuilder()
+                .setPass(SnapshotTransfer.newBuilder()
+                        .setKind("loading")
+                        .setDoneBytes(doneBytes)
+                        .setTotalBytes(1000));
+    }
+
+    private static TransferReport.Builder ended(String result) {
+        return TransferReport.newBuilder().setResult(result);
+    }
+
     @Test
     void waitsUntilMemberCatchesUp() {
+        n3Reports(() -> ended("overtaken"));
         cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
             Answer answer = send(node, request, false);
             if (asked.size() == 2) {
@@ -96,10 +118,12 @@ class SnapshotInstallCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 'from the log; it has installed no snapshot'", "150, has installed the snapshot"
+    @CsvSource({
+        "overtaken, 'from the log; it has installed no snapshot'",
+        "installed, has installed the snapshot"
     })
-    void saysHowTheMemberCaughtUp(long installed, String told) {
-        reporting(status -> status.setInstalledIndex(asked.isEmpty() ? 0 : installed));
+    void saysHowTheMemberCaughtUp(String result, String told) {
+        n3Reports(() -> ended(result));
         cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
             cluster.lag(cluster.node(3), 10);
 
@@ -109,30 +133,52 @@ class SnapshotInstallCommandTest {
         assertThat(cluster.cli().run("snapshot", "install", "n3").out()).contains(told);
     }
 
+    @Test
+    void claimsNothingThatTheMemberDoesNotReport() {
+        cluster.lag(cluster.node(3), 10);
+        Result result = cluster.cli().run("snapshot", "install", "n3", "-o", "json");
+        assertThat(result.json().get("installed").isJsonNull()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 5"})
+    void leadersOwnSnapshotCountsOnlyIfTheTransferWaitsForIt(boolean waits, int exit) {
+        AtomicLong written = new AtomicLong();
+        reporting(status -> {
+            if (!status.getNode().equals("n1")) {
+                return status;
+            }
+            if (written.incrementAndGet() == 12) {
+                cluster.lag(cluster.node(3), 10);
+            }
+            return status.setSnapshotWorkHoldsUpPeers(waits)
+                    .setSnapshotWork(SnapshotTransfer.newBuilder()
+                            .setKind("writing")
+                            .setDoneBytes(written.get()));
+        });
+        Result result = cluster.cli().run("snapshot", "install", "n3", "--stall-timeout", "500ms");
+        assertThat(result.exit()).as(result.err()).isEqualTo(exit);
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 0", "0, 5"})
     void waitsForTheLoadUnlessThatStops(long bytesPerPoll, int exit) {
         AtomicLong loaded = new AtomicLong();
         cluster.lag(cluster.node(3), 10);
-        reporting(status -> status.getNode().equals("n3") && loaded.addAndGet(bytesPerPoll) < 12
-                ? status.setSnapshotWrittenBytes(loaded.get())
-                        .setSnapshotWork(SnapshotTransfer.newBuilder().setKind("loading"))
-                : status);
+        n3Reports(() ->
+                loaded.addAndGet(bytesPerPoll) < 12 ? loading(loaded.get()) : ended("installed"));
         Result result = cluster.cli().run("snapshot", "install", "n3", "--stall-timeout", "500ms");
         assertThat(result.exit()).as(result.err()).isEqualTo(exit);
         assertThat(result.err()).contains("n3 is loading a snapshot");
     }
 
     @Test
-    void passThatKeepsStartingOverIsNoProgress() {
-        AtomicLong loaded = new AtomicLong();
+    void transferThatKeepsStartingOverIsNoProgress() {
+        AtomicInteger restarts = new AtomicInteger();
         cluster.lag(cluster.node(3), 10);
-        reporting(status -> status.getNode().equals("n3") && loaded.incrementAndGet() < 60
-                ? status.setSnapshotWrittenBytes(loaded.get())
-                        .setSnapshotWork(SnapshotTransfer.newBuilder()
-                                .setKind("loading")
-                                .setDoneBytes(60 - loaded.get()))
-                : status);
+        n3Reports(() -> restarts.incrementAndGet() < 60
+                ? loading(1).setRestarts(restarts.get())
+                : ended("installed"));
 
         Result result = cluster.cli().run("snapshot", "install", "n3", "--stall-timeout", "500ms");
 
@@ -153,9 +199,8 @@ class SnapshotInstallCommandTest {
 
     @Test
     void asksBeforeCopyingTheStateOfALeaderThatIsOutvoted() {
-        reporting(status -> status.setInstalledIndex(0)
-                .setDigestIndex(9)
-                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+        reporting(status ->
+                status.setDigestIndex(9).setStateDigest(status.getNode().equals("n1") ? 1 : 2));
 
         Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
 
@@ -166,9 +211,8 @@ class SnapshotInstallCommandTest {
 
     @Test
     void checksALeaderThatHasJustStarted() {
-        reporting(status -> status.setInstalledIndex(0)
-                .setDigestIndex(0)
-                .setAppliedDigest(status.getNode().equals("n1") ? 1 : 2));
+        reporting(status ->
+                status.setDigestIndex(0).setAppliedDigest(status.getNode().equals("n1") ? 1 : 2));
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
                 .contains("also differs from that of n2");
@@ -177,9 +221,8 @@ class SnapshotInstallCommandTest {
 
     @Test
     void asksIfThereIsNoThirdMember() {
-        reporting(status -> status.setInstalledIndex(0)
-                .removeVoters(1)
-                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+        reporting(status ->
+                status.removeVoters(1).setStateDigest(status.getNode().equals("n1") ? 1 : 2));
         cluster.node(2).close();
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
@@ -189,9 +232,8 @@ class SnapshotInstallCommandTest {
 
     @Test
     void asksIfTheOnlyMemberThatCouldSettleItIsDown() {
-        reporting(status -> status.setInstalledIndex(0)
-                .setDigestIndex(9)
-                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+        reporting(status ->
+                status.setDigestIndex(9).setStateDigest(status.getNode().equals("n1") ? 1 : 2));
         cluster.node(2).close();
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
@@ -202,8 +244,8 @@ class SnapshotInstallCommandTest {
     @Test
     void comparesDigestsAcrossPolls() {
         AtomicLong polls = new AtomicLong();
-        reporting(status -> status.setInstalledIndex(0)
-                .setDigestIndex(status.getNode().equals("n2") ? polls.incrementAndGet() : 5)
+        reporting(status -> status.setDigestIndex(
+                        status.getNode().equals("n2") ? polls.incrementAndGet() : 5)
                 .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
 
         assertThat(cluster.cli().run("snapshot", "install", "n3", "--force").err())
@@ -214,8 +256,7 @@ class SnapshotInstallCommandTest {
     @ParameterizedTest
     @CsvSource({"1, 0, n1 n2", "2, 2, n1"})
     void checksTheNextLeaderToo(long nextDigest, int exit, String leaders) {
-        reporting(status -> status.setInstalledIndex(0)
-                .setDigestIndex(9 + asked.size())
+        reporting(status -> status.setDigestIndex(9 + asked.size())
                 .setStateDigest(
                         status.getNode().equals("n2") && !asked.isEmpty() ? nextDigest : 1));
         cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {

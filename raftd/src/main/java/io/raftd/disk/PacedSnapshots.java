@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * log's disk thread was busy while that MiB was written: it lasts {@value #WRITE_FACTOR} times as
  * long. The thread pauses in the same way between the chunks that it reads from a snapshot. For
  * reads the factor is only {@value #READ_FACTOR}, because a peer or client is waiting for the data.
- * A pause ends as soon as the log is idle, so a light load costs a snapshot little time. One for
- * which entries would have to wait is written at full speed.
+ * A pause ends as soon as the log is idle. Under a light load there is none, because the clients
+ * then hardly wait for the log. A snapshot for which entries would have to wait is written at full
+ * speed too.
  *
  * <p>A client may download a snapshot while it is written, which adds to the work for each MiB. So
  * each MiB that a client has read doubles one of the writer's pauses. The reads do not pause.
@@ -38,9 +39,22 @@ public final class PacedSnapshots implements SnapshotStore {
     /** The time without work after which the log counts as idle, in ns. */
     private static final long IDLE = 10_000_000;
 
+    /** A load is light if the log was busy for less than this part of the last period. */
+    private static final int LIGHT_DIVISOR = 8;
+
+    private static final long PERIOD = 200_000_000;
+
     private final SnapshotStore snapshots;
     private final LongConsumer pause;
     private final LongSupplier busy;
+    private final LongSupplier clock;
+
+    /** When the current period began, and the log's total busy time then, in ns. */
+    private long periodAt;
+
+    private long periodBusy;
+    private boolean light;
+
     /** The total busy time of the log's disk thread, in ns, as of the previous {@link #read}. */
     private long lastRead;
 
@@ -52,8 +66,12 @@ public final class PacedSnapshots implements SnapshotStore {
      *
      * @param pause pauses the calling thread for at most the given number of ns
      * @param busy supplies the total busy time of the log's disk thread, in ns
+     * @param clock supplies the time, in ns
      */
-    public PacedSnapshots(SnapshotStore snapshots, LongConsumer pause, LongSupplier busy) {
+    public PacedSnapshots(
+            SnapshotStore snapshots, LongConsumer pause, LongSupplier busy, LongSupplier clock) {
+        this.clock = clock;
+        periodAt = clock.getAsLong();
         this.snapshots = snapshots;
         this.pause = pause;
         this.busy = busy;
@@ -111,7 +129,22 @@ public final class PacedSnapshots implements SnapshotStore {
         }
     }
 
+    /** A period that began before the current job says nothing about the present load. */
+    private boolean isLoadLight() {
+        long elapsed = clock.getAsLong() - periodAt;
+        if (elapsed >= PERIOD) {
+            long worked = busy.getAsLong() - periodBusy;
+            light = elapsed < 2 * PERIOD && worked < elapsed / LIGHT_DIVISOR;
+            periodAt += elapsed;
+            periodBusy += worked;
+        }
+        return light;
+    }
+
     private void yieldToLog(int times, long since) {
+        if (isLoadLight()) {
+            return;
+        }
         long before = since;
         long now = busy.getAsLong();
         for (long left = Math.min(MAX_PAUSE, times * (now - since));
@@ -161,6 +194,16 @@ public final class PacedSnapshots implements SnapshotStore {
     @Override
     public long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException {
         return snapshots.stage(snapshot, offset, bytes);
+    }
+
+    @Override
+    public void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException {
+        snapshots.check(snapshot, reader, keep);
+    }
+
+    @Override
+    public void endCheck() {
+        snapshots.endCheck();
     }
 
     @Override

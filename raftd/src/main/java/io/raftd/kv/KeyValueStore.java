@@ -37,6 +37,8 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -470,8 +472,12 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
-    public void check(InputStream in) throws IOException {
-        new StateLoader(HistorySpace.none(), heap, StateLoader.Depth.NOTHING).read(in);
+    public Optional<Supplier<StateMachine>> check(InputStream in, boolean keep) throws IOException {
+        StateLoader loader = StateLoader.tentative(space, heap, keep);
+        StateSummary summary = loader.read(in);
+        return loader.hasAll()
+                ? Optional.of(() -> loader.store(summary).keeping(policy))
+                : Optional.empty();
     }
 
     @Override

@@ -39,10 +39,11 @@ final class StateLoader implements StateReader.Sink {
     private final HistorySpace space;
     private final StoreHeap heap;
     private final HistoryLoader history;
-    private final KeyTable table = new KeyTable();
+    private KeyTable table = new KeyTable();
     private final Sessions sessions = new Sessions();
-    private final KeyTable staged = new KeyTable();
+    private KeyTable staged = new KeyTable();
     private final LeaseTable stagedLeases = new LeaseTable(0, 0);
+    private boolean tentative;
     private Accounts accounts = Accounts.NONE;
     private long importedAt;
     private Depth depth;
@@ -64,6 +65,28 @@ final class StateLoader implements StateReader.Sink {
         history = new HistoryLoader(space, () -> heap.spare(bytes));
     }
 
+    /**
+     * Returns a loader that runs beside a live store, and so leaves the history's files alone until
+     * {@link #store}. It drops the state and only checks the rest, if the snapshot contains the
+     * history, or if the state outgrows the store's share of the heap.
+     */
+    static StateLoader tentative(HistorySpace space, StoreHeap heap, boolean keep) {
+        StateLoader loader = new StateLoader(space, heap, keep ? Depth.ALL : Depth.NOTHING);
+        loader.tentative = true;
+        return loader;
+    }
+
+    boolean hasAll() {
+        return depth == Depth.ALL;
+    }
+
+    private void drop() {
+        depth = Depth.NOTHING;
+        table = new KeyTable();
+        staged = new KeyTable();
+        leases = new LeaseTable(0, 0);
+    }
+
     KeyValueStore load(InputStream in) throws IOException {
         return store(read(in));
     }
@@ -80,6 +103,9 @@ final class StateLoader implements StateReader.Sink {
     private Depth count(long partBytes) {
         bytes += partBytes;
         history.fitHeap();
+        if (tentative && hasAll() && bytes > heap.spare(0)) {
+            drop();
+        }
         depth = heap.holds(bytes, keys) ? depth : Depth.NOTHING;
         return depth;
     }
@@ -115,7 +141,11 @@ final class StateLoader implements StateReader.Sink {
 
     @Override
     public void history(long limit, long oldest) {
-        history.beginCopy(limit, oldest);
+        if (tentative) {
+            drop();
+        } else {
+            history.beginCopy(limit, oldest);
+        }
     }
 
     @Override

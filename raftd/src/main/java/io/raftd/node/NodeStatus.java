@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.names.MemberState;
+import io.raftd.names.TransferResult;
 import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.SnapshotWork;
@@ -105,7 +106,8 @@ public record NodeStatus(
      * The newest stored snapshot, and the snapshot being received. Either may be null.
      *
      * @param work the pass over a snapshot file that is in progress, or null
-     * @param installed the index of the last snapshot that this process got from a leader, or 0
+     * @param holdsUpPeers whether a transfer to a peer waits for that pass
+     * @param report what has become of the latest transfer to this process, or null if it had none
      * @param damage the text of the alarm for a damaged snapshot, or an empty string
      * @param obstacle why receiving a snapshot keeps failing, or an empty string
      */
@@ -113,11 +115,25 @@ public record NodeStatus(
             @Nullable Snapshot newest,
             @Nullable SnapshotProgress incoming,
             @Nullable SnapshotWork work,
-            long installed,
+            boolean holdsUpPeers,
+            @Nullable TransferReport report,
             String damage,
             String obstacle) {
-        public static final Snapshots NONE = new Snapshots(null, null, null, 0, "", "");
+        public static final Snapshots NONE = new Snapshots(null, null, null, false, null, "", "");
     }
+
+    /**
+     * A node's account of a snapshot that a leader has begun to send to it.
+     *
+     * @param result how the transfer has ended, or null while it is under way
+     * @param pass the node's own work that the transfer waits for, or null
+     * @param restarts how often this process has had to begin a transfer anew
+     */
+    public record TransferReport(
+            long index,
+            @Nullable TransferResult result,
+            @Nullable SnapshotWork pass,
+            int restarts) {}
 
     /**
      * A summary of the replicated state.

@@ -50,6 +50,7 @@ final class SnapshotCoordinator {
     private final Raft raft;
     private final AppliedState machine;
     private final SnapshotPolicy policy;
+    private final SnapshotSchedule schedule;
     private final Worker worker;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
@@ -70,9 +71,6 @@ final class SnapshotCoordinator {
     /** Whether a snapshot is due, and waits for the end of a partly applied entry. */
     private boolean postponed;
 
-    private long bytes;
-    private long entries;
-
     /** The time of the last call of {@link #execute}, in ns. */
     private long turnAt;
 
@@ -81,7 +79,6 @@ final class SnapshotCoordinator {
     /** When the last attempt to take a snapshot failed, in ns, or null if it did not. */
     private @Nullable Long failedAt;
 
-    private long installedIndex;
     private long requiredIndex;
 
     /** The index that a snapshot must reach, because the node could not start without it. */
@@ -98,6 +95,7 @@ final class SnapshotCoordinator {
         this.raft = raft;
         this.machine = machine;
         this.policy = policy;
+        schedule = new SnapshotSchedule(policy);
         worker = ports.worker(ports.background());
         retention = new SnapshotRetention(ports.snapshots(), worker);
         early = new EarlyReads(ports, waiting);
@@ -174,7 +172,8 @@ final class SnapshotCoordinator {
                 raft.snapshot(),
                 incoming == null || incoming.snapshot().index() <= raft.commit() ? null : incoming,
                 work(),
-                installedIndex,
+                sender.isWaiting() || raft.snapshotOwed() > 0,
+                receiver.report(machine.isLoading(), work()),
                 damage.alarm(turnAt),
                 receiver.obstacle(turnAt));
     }
@@ -194,8 +193,8 @@ final class SnapshotCoordinator {
     }
 
     void applied(Entry e) {
-        entries++;
-        bytes += e.length();
+        schedule.applied(e, turnAt);
+        receiver.applied(e);
         if (ForcedInstall.isBarrier(e)) {
             raft.barrierApplied(e.index(), machine.digestBeforeBarrier());
         }
@@ -299,7 +298,12 @@ final class SnapshotCoordinator {
 
     private void captureIfDue() {
         Snapshot newest = raft.snapshot();
-        boolean due = policy.isDue(entries, bytes, newest == null ? 0 : newest.bytes());
+        long newestBytes = newest == null ? 0 : newest.bytes();
+        // A transfer would have to wait for the write.
+        boolean due = schedule.isDue(newestBytes)
+                || schedule.isOpportune(newestBytes, turnAt)
+                        && raft.snapshotsInUse().isEmpty()
+                        && !receiver.isReceiving();
         boolean wanted = taking == null
                 && next == null
                 && !machine.isLoading()
@@ -389,8 +393,7 @@ final class SnapshotCoordinator {
                     storedIndex(), "nothing has been applied since the node started", turnAt);
             return null;
         }
-        entries = 0;
-        bytes = 0;
+        schedule.covered();
         return new View(raft.pointAt(last), machine.state().view());
     }
 
@@ -429,10 +432,9 @@ final class SnapshotCoordinator {
         if (!raft.install(snapshot)) {
             return;
         }
-        installedIndex = snapshot.index();
+        receiver.installed();
         damage.replaced(turnAt);
-        entries = 0;
-        bytes = 0;
+        schedule.covered();
         if (next != null) {
             next.state.close();
             next = null;

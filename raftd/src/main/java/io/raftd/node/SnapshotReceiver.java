@@ -3,12 +3,15 @@ package io.raftd.node;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.files.FileProblem;
+import io.raftd.names.TransferResult;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.Worker;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.Snapshot;
 import java.io.IOException;
@@ -17,8 +20,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The follower's side of a snapshot transfer. It stores the chunks of the file, then those of the
- * history that follows it, and at last verifies the snapshot and makes it durable.
+ * The follower's side of a snapshot transfer. It stores and verifies the chunks of the file, then
+ * stores those of the history that follows it, and at last makes the snapshot durable. A node that
+ * has applied nothing also builds the new state as the chunks arrive. Any other node keeps its old
+ * state until the end, and its heap may not hold both.
  */
 final class SnapshotReceiver {
     /** Failures that are further apart than this, in ns, are unrelated. */
@@ -37,6 +42,18 @@ final class SnapshotReceiver {
 
     /** A snapshot that the heap cannot hold. It is not examined again. */
     private @Nullable Snapshot tooLarge;
+
+    /** The snapshot of the latest transfer. */
+    private @Nullable Snapshot latest;
+
+    private boolean installed;
+    private int restarts;
+
+    /** Whether a chunk is being stored, or waits for the thread. */
+    private boolean storing;
+
+    /** The index of the entry whose application ends the store's check, or MAX_VALUE for none. */
+    private long checkUntil = Long.MAX_VALUE;
 
     /**
      * A snapshot that is being received.
@@ -81,6 +98,40 @@ final class SnapshotReceiver {
         return incoming == null ? null : incoming.status(now);
     }
 
+    boolean isReceiving() {
+        return latest != null && latest.index() > raft.commit();
+    }
+
+    /**
+     * Returns what has become of the latest transfer, or null if there was none.
+     *
+     * @param work the node's pass over any snapshot file, or null
+     */
+    NodeStatus.@Nullable TransferReport report(boolean loading, @Nullable SnapshotWork work) {
+        if (latest == null) {
+            return null;
+        }
+        if (loading || isReceiving()) {
+            return new NodeStatus.TransferReport(
+                    latest.index(), null, loading || storing ? work : null, restarts);
+        }
+        TransferResult result = installed ? TransferResult.INSTALLED : TransferResult.OVERTAKEN;
+        return new NodeStatus.TransferReport(latest.index(), result, null, restarts);
+    }
+
+    /** Notes that the node has adopted the snapshot that was just stored. */
+    void installed() {
+        installed = true;
+    }
+
+    /** Frees the new state once the old one needs the heap, and a check once it is overtaken. */
+    void applied(Entry e) {
+        if (e.index() >= checkUntil) {
+            checkUntil = Long.MAX_VALUE;
+            worker.thread().execute(snapshots::endCheck);
+        }
+    }
+
     /** Returns why attempts keep failing although the disk had time to make room, or "". */
     String obstacle(long now) {
         return failures != null
@@ -99,6 +150,8 @@ final class SnapshotReceiver {
 
     void stage(Ready.Chunk chunk, AppliedState own, LongSupplier clock) {
         Snapshot snapshot = chunk.snapshot();
+        latest = snapshot;
+        installed = false;
         if (snapshot.equals(tooLarge)) {
             failed(requireNonNull(failures).problem, clock.getAsLong());
             return;
@@ -111,9 +164,13 @@ final class SnapshotReceiver {
         long historyBytes = sofar == null ? 0 : Math.max(0, sofar.bytes - snapshot.bytes());
         StateMachine reader = own.state();
         boolean wasRight = chunk.priorDigest() != 0 && chunk.priorDigest() == own.appliedDigest();
+        boolean keep = own.applied() == 0;
+        checkUntil = keep ? 1 : snapshot.index();
+        storing = true;
         worker.run(
-                () -> receive(chunk, historyBytes, reader, wasRight),
+                () -> receive(chunk, historyBytes, reader, wasRight, keep),
                 staged -> {
+                    storing = false;
                     if (staged.stored) {
                         incoming = null;
                         failures = null;
@@ -121,6 +178,7 @@ final class SnapshotReceiver {
                         stored.accept(snapshot);
                         return;
                     }
+                    restarts += incoming != null && staged.bytes < incoming.bytes ? 1 : 0;
                     incoming = sofar == null
                             ? new Incoming(
                                     snapshot, term, clock.getAsLong(), staged.bytes, staged.bytes)
@@ -128,6 +186,8 @@ final class SnapshotReceiver {
                     raft.staged(staged.bytes);
                 },
                 failure -> {
+                    storing = false;
+                    worker.thread().execute(snapshots::endCheck);
                     tooLarge = failure.getCause() instanceof StateTooLarge ? snapshot : null;
                     failed(
                             "cannot receive " + snapshot + ": " + FileProblem.reason(failure),
@@ -136,13 +196,20 @@ final class SnapshotReceiver {
     }
 
     private Staged receive(
-            Ready.Chunk chunk, long historyBytes, StateMachine reader, boolean wasRight)
+            Ready.Chunk chunk,
+            long historyBytes,
+            StateMachine reader,
+            boolean wasRight,
+            boolean keep)
             throws IOException {
         Snapshot snapshot = chunk.snapshot();
         long received = snapshots.staged(snapshot);
         if (chunk.bytes().length > 0
                 && chunk.offset() <= Math.min(received, snapshot.bytes() - 1)) {
             received = snapshots.stage(snapshot, chunk.offset(), chunk.bytes());
+        }
+        if (received > 0) {
+            snapshots.check(snapshot, reader, keep);
         }
         if (received < snapshot.bytes()) {
             return new Staged(received, false);

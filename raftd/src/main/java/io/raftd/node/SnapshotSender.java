@@ -38,6 +38,9 @@ final class SnapshotSender {
     /** For each peer, the size of the history that follows that snapshot. */
     private final Map<ReplicaId, Long> historyBytes = new HashMap<>();
 
+    /** The number of chunks that are being read, or wait for the thread. */
+    private int reading;
+
     SnapshotSender(Ports ports, Raft raft, SnapshotDamage damage) {
         this.damage = damage;
         snapshots = ports.snapshots();
@@ -54,6 +57,11 @@ final class SnapshotSender {
         long total = snapshot.bytes() + historyBytes.getOrDefault(peer.replica(), 0L);
         return new NodeStatus.SnapshotProgress(
                 snapshot, Math.min(total, peer.installedBytes()), total, null);
+    }
+
+    /** Returns whether a transfer waits for the thread that works on this node's snapshots. */
+    boolean isWaiting() {
+        return reading > 0 || !postponed.isEmpty();
     }
 
     /**
@@ -74,6 +82,7 @@ final class SnapshotSender {
                     bytes -> historyBytes.put(wanted.peer(), bytes),
                     unreadable -> historyBytes.remove(wanted.peer()));
         }
+        reading++;
         if (wanted.offset() >= snapshot.bytes()) {
             readHistory(wanted);
             return;
@@ -89,11 +98,16 @@ final class SnapshotSender {
                     }
                     return snapshots.read(snapshot, wanted.offset(), wanted.maxBytes());
                 },
-                read -> raft.chunkRead(wanted, read),
+                read -> deliver(wanted, read),
                 failure -> {
                     failed(snapshot, failure);
-                    raft.chunkRead(wanted, null);
+                    deliver(wanted, null);
                 });
+    }
+
+    private void deliver(Ready.ChunkRead wanted, byte @Nullable [] bytes) {
+        reading--;
+        raft.chunkRead(wanted, bytes);
     }
 
     /** Notes that a snapshot cannot be read. An older one may just have been deleted. */
@@ -117,7 +131,7 @@ final class SnapshotSender {
         worker.run(
                 () -> snapshots.readHistory(
                         snapshot, wanted.offset() - snapshot.bytes(), wanted.maxBytes()),
-                read -> raft.chunkRead(wanted, read),
-                failure -> raft.chunkRead(wanted, new byte[0]));
+                read -> deliver(wanted, read),
+                failure -> deliver(wanted, new byte[0]));
     }
 }

@@ -61,6 +61,9 @@ final class Progress {
     /** The leader's last index when the last fetch started. */
     private long lastIndexAtFetch;
 
+    /** Whether the leader's log grew between the starts of the last two fetches. */
+    private boolean grewBeforeFetch;
+
     /** The time at which the current rest period ends. */
     private long restUntil;
 
@@ -293,15 +296,16 @@ final class Progress {
     void fetch(long now, long lastIndex) {
         fetching = true;
         fetchStartedAt = now;
+        grewBeforeFetch = lastIndex > lastIndexAtFetch;
         lastIndexAtFetch = lastIndex;
     }
 
     /**
      * Records a completed fetch and schedules a rest period before the next fetch.
      *
-     * <p>Resting keeps a lagging peer from slowing down client writes. If the log did not grow
-     * during the fetch, there is no need to rest. If the log grew, the rest period lasts
-     * {@value #REST_FACTOR} times as long as the fetch took.
+     * <p>Resting keeps a lagging peer from slowing down client writes. A write that meets a fetch
+     * now and then hardly feels it. But if the log grew both during this fetch and since the start
+     * of the one before, the rest period lasts {@value #REST_FACTOR} times as long as the fetch.
      *
      * <p>The peer must still catch up, so it must receive entries faster than the log grows. The
      * rest period therefore ends early once the number of new entries in the log reaches the number
@@ -309,7 +313,8 @@ final class Progress {
      */
     void fetched(int entries, long now, long lastIndex) {
         fetching = false;
-        restUntil = now + (lastIndex > lastIndexAtFetch ? REST_FACTOR * (now - fetchStartedAt) : 0);
+        boolean busy = grewBeforeFetch && lastIndex > lastIndexAtFetch;
+        restUntil = now + (busy ? REST_FACTOR * (now - fetchStartedAt) : 0);
         restTo = lastIndexAtFetch + entries / CATCH_UP_FACTOR;
     }
 

@@ -30,6 +30,7 @@ class PacedSnapshotsTest {
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
     private final List<Long> pauses = new ArrayList<>();
     private long busy;
+    private long idle;
     private boolean loaded = true;
 
     /** A store that writes to memory. */
@@ -61,7 +62,8 @@ class PacedSnapshotsTest {
                 pauses.add(time);
                 busy += loaded ? time : 0;
             },
-            () -> busy);
+            () -> busy,
+            () -> busy + idle);
 
     /**
      * Writes a snapshot of {@code kib} KiB. Each KiB adds {@code busyPerKib} ns to the log's busy
@@ -152,6 +154,26 @@ class PacedSnapshotsTest {
         read(2);
         read(3);
         assertThat(paused()).isEqualTo(9 * 3 * MS);
+    }
+
+    @Test
+    void lightLoadCausesNoPauseUntilItGrows() throws IOException {
+        readBesideWrites(50 * MS, 10);
+        pauses.clear();
+        readBesideWrites(50 * MS, 100);
+        assertThat(pauses).isEmpty();
+        readBesideWrites(MS, 200);
+        assertThat(pauses).isNotEmpty();
+    }
+
+    /** Reads chunks, each after a write to the log that takes 1 ms. */
+    private void readBesideWrites(long gap, int chunks) throws IOException {
+        loaded = false;
+        for (int i = 0; i < chunks; i++) {
+            idle += gap;
+            busy += MS;
+            read(1);
+        }
     }
 
     @Test

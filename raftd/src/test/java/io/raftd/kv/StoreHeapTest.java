@@ -145,11 +145,29 @@ class StoreHeapTest {
         byte[] snapshot = TestLog.snapshot(large.view());
         KeyValueStore small = new KeyValueStore(HistorySpace.none(), new StoreHeap(MIB, 0, MIB));
         String message = new StateTooLarge(large.heapBytes()).getMessage();
-        assertThatThrownBy(() -> small.check(new ByteArrayInputStream(snapshot)))
-                .hasMessage(message);
+        for (boolean keep : new boolean[] {false, true}) {
+            assertThatThrownBy(() -> small.check(new ByteArrayInputStream(snapshot), keep))
+                    .hasMessage(message);
+        }
         assertThatThrownBy(() -> small.read(new ByteArrayInputStream(snapshot)))
                 .hasMessage(message)
                 .hasMessageContaining("-Xmx34m");
+    }
+
+    @Test
+    void checkKeepsAStateOnlyWithinTheStoresShare() throws IOException {
+        KeyValueStore large = store(StoreHeap.UNLIMITED);
+        IntStream.range(0, 3000).forEach(i -> large.apply(put(i)));
+        byte[] snapshot = TestLog.snapshot(large.view());
+        KeyValueStore roomy = new KeyValueStore(HistorySpace.none(), StoreHeap.UNLIMITED);
+        KeyValueStore tight =
+                new KeyValueStore(HistorySpace.none(), new StoreHeap(MIB, 0, Long.MAX_VALUE));
+
+        assertThat(roomy.check(new ByteArrayInputStream(snapshot), true))
+                .hasValueSatisfying(
+                        rest -> assertThat(rest.get().digest()).isEqualTo(large.digest()));
+        assertThat(roomy.check(new ByteArrayInputStream(snapshot), false)).isEmpty();
+        assertThat(tight.check(new ByteArrayInputStream(snapshot), true)).isEmpty();
     }
 
     @Test

@@ -52,6 +52,12 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
+    public void check(Snapshot snapshot, StateMachine reader, boolean keep) {}
+
+    @Override
+    public void endCheck() {}
+
+    @Override
     public long historyBytes(Snapshot snapshot) {
         return 0;
     }

@@ -257,7 +257,8 @@ final class ServerFixture {
                         snapshot,
                         new NodeStatus.SnapshotProgress(snapshot, 200, snapshot.bytes(), 50L),
                         null,
-                        0,
+                        false,
+                        null,
                         snapshotDamage,
                         "cannot receive it"),
                 new NodeStatus.MachineStatus(

@@ -357,6 +357,8 @@ final class Incarnation implements NodeHost {
         dead = true;
         disk.die();
         background.forEach(SimDisk::die);
+        // The check of an incoming snapshot has a real thread.
+        storage.snapshots().endCheck();
     }
 
     void latency(long mean) {

@@ -76,8 +76,13 @@ final class Scenario {
      * bytes.
      */
     static Scenario withEagerSnapshots(int nodes, long maxState) {
+        return withEagerSnapshots(
+                nodes, maxState, SimPlan.calm(nodes, nodes).settings().chunkBytes());
+    }
+
+    static Scenario withEagerSnapshots(int nodes, long maxState, int chunkBytes) {
         return new Scenario(
-                SimPlan.calm(nodes, nodes).withEagerSnapshots(),
+                SimPlan.calm(nodes, nodes).withEagerSnapshots(chunkBytes),
                 new StateBudget(maxState, false, maxState));
     }
 

@@ -39,7 +39,18 @@ final class SimHistory {
     /** The same for the senders of each snapshot, who pass a short history on. */
     private final Map<Snapshot, Long> passedOn = new HashMap<>();
 
+    private int loadsOnArrival;
+
     private record Transfer(Snapshot snapshot, long bytes) {}
+
+    /** Notes that a node has adopted a state which it built while the snapshot arrived. */
+    void loadedOnArrival() {
+        loadsOnArrival++;
+    }
+
+    int loadsOnArrival() {
+        return loadsOnArrival;
+    }
 
     SimHistory(Simulator world, SeededRandom random, CommittedChanges committed) {
         this.world = world;

@@ -168,6 +168,10 @@ public record SimPlan(
      * covered entries.
      */
     SimPlan withEagerSnapshots() {
+        return withEagerSnapshots(settings.chunkBytes());
+    }
+
+    SimPlan withEagerSnapshots(int chunkBytes) {
         Settings compacting = new Settings(
                 settings.electionTimeout(),
                 settings.heartbeat(),
@@ -175,7 +179,7 @@ public record SimPlan(
                 settings.windowBytes(),
                 settings.tailBytes(),
                 settings.applyBytes(),
-                settings.chunkBytes(),
+                chunkBytes,
                 0);
         return new SimPlan(
                 seed,

@@ -82,6 +82,16 @@ final class WatchedSnapshots implements SnapshotStore {
     }
 
     @Override
+    public void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException {
+        snapshots.check(snapshot, reader, keep);
+    }
+
+    @Override
+    public void endCheck() {
+        snapshots.endCheck();
+    }
+
+    @Override
     public long historyBytes(Snapshot snapshot) throws IOException {
         return snapshots.historyBytes(snapshot);
     }

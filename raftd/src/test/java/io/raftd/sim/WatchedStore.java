@@ -18,7 +18,9 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,8 +149,15 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public void check(InputStream in) throws IOException {
-        store.check(in);
+    public Optional<Supplier<StateMachine>> check(InputStream in, boolean keep) throws IOException {
+        return store.check(in, keep).map(rest -> () -> {
+            coordination.history().loadedOnArrival();
+            return watch(rest.get());
+        });
+    }
+
+    private StateMachine watch(StateMachine loaded) {
+        return new WatchedStore((KeyValueStore) loaded, watched, coordination, migrates, true);
     }
 
     @Override
@@ -163,8 +172,7 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        return new WatchedStore(
-                (KeyValueStore) store.read(in), watched, coordination, migrates, true);
+        return watch(store.read(in));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cluster.TransferWatch;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.text.Phrases;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,12 +54,9 @@ public final class AddForm extends ActionForm {
 
     @Override
     String progress(ClusterView cluster) {
-        NodeView node = cluster.member(id.text());
-        NodeView.Transfer transfer = node == null ? null : node.transfer();
-        return transfer == null
-                ? "Adding " + id.text()
-                : id.text() + " receives a snapshot: "
-                        + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes());
+        TransferWatch.Activity transfer =
+                TransferWatch.activity(cluster, cluster.member(id.text()));
+        return transfer == null ? "Adding " + id.text() : transfer.text();
     }
 
     @Override

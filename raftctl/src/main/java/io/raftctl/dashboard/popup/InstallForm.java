@@ -1,10 +1,10 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.cluster.TransferWatch;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.text.Phrases;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +56,8 @@ public final class InstallForm extends ActionForm {
 
     @Override
     String progress(ClusterView cluster) {
-        NodeView member = cluster.member(node());
-        NodeView.Transfer transfer = member == null ? null : member.transfer();
-        return "Installing a snapshot on " + node()
-                + (transfer == null
-                        ? ""
-                        : ": " + Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes()));
+        TransferWatch.Activity transfer = TransferWatch.activity(cluster, cluster.member(node()));
+        return transfer == null ? "Installing a snapshot on " + node() : transfer.text();
     }
 
     @Override

@@ -68,6 +68,18 @@ public interface SnapshotStore {
      */
     long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException;
 
+    /**
+     * Verifies the stored bytes of an incoming snapshot ahead of {@link #install}, which gives the
+     * verdict. Each call goes on where the last one ended.
+     *
+     * @param reader any state machine of the class that wrote the snapshot
+     * @param keep whether the heap is free to keep the state for {@link #load}
+     */
+    void check(Snapshot snapshot, StateMachine reader, boolean keep) throws IOException;
+
+    /** Frees what {@link #check} holds. The stored bytes stay. */
+    void endCheck();
+
     /** Returns about how many bytes {@link #readHistory} has for a snapshot. */
     long historyBytes(Snapshot snapshot) throws IOException;
 

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,8 +209,15 @@ public interface StateMachine {
      */
     StateMachine read(InputStream in) throws IOException;
 
-    /** Fails as {@link #read} would, but keeps nothing. Any thread may call this at any time. */
-    default void check(InputStream in) throws IOException {
+    /**
+     * Fails as {@link #read} would, but uses no file. Any thread may call this at any time.
+     *
+     * @param keep whether to keep the state in the heap, if it fits and needs no file until its end
+     * @return if the state was kept, the rest of a {@link #read}, which takes over the files
+     */
+    default Optional<Supplier<StateMachine>> check(InputStream in, boolean keep)
+            throws IOException {
         read(in);
+        return Optional.empty();
     }
 }

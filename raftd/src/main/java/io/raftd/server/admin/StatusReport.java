@@ -5,6 +5,7 @@ import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
+import io.raftd.names.TransferResult;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
@@ -21,6 +22,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.protocol.wire.TransferReport;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
@@ -378,17 +380,39 @@ public final class StatusReport {
         if (newest != null) {
             status.setSnapshotIndex(newest.index()).setSnapshotTerm(newest.term());
         }
-        status.setInstalledIndex(snapshots.installed());
         if (snapshots.incoming() != null) {
             status.setTransfer(transfer(snapshots.incoming()));
         }
-        SnapshotWork work = snapshots.work();
-        if (work != null) {
-            status.getSnapshotWorkBuilder()
-                    .setKind(work.step().word())
-                    .setDoneBytes(work.doneBytes())
-                    .setTotalBytes(work.totalBytes());
+        if (snapshots.work() != null) {
+            status.setSnapshotWork(pass(snapshots.work()))
+                    .setSnapshotWorkHoldsUpPeers(snapshots.holdsUpPeers());
         }
+        NodeStatus.TransferReport report = snapshots.report();
+        boolean installed = report != null && report.result() == TransferResult.INSTALLED;
+        status.setInstalledIndex(report != null && installed ? report.index() : 0);
+        if (report != null) {
+            status.setTransferReport(report(report));
+        }
+    }
+
+    private static TransferReport report(NodeStatus.TransferReport report) {
+        TransferReport.Builder wire =
+                TransferReport.newBuilder().setIndex(report.index()).setRestarts(report.restarts());
+        if (report.result() != null) {
+            wire.setResult(report.result().word());
+        }
+        if (report.pass() != null) {
+            wire.setPass(pass(report.pass()));
+        }
+        return wire.build();
+    }
+
+    private static SnapshotTransfer pass(SnapshotWork work) {
+        return SnapshotTransfer.newBuilder()
+                .setKind(work.step().word())
+                .setDoneBytes(work.doneBytes())
+                .setTotalBytes(work.totalBytes())
+                .build();
     }
 
     private static SnapshotTransfer transfer(NodeStatus.SnapshotProgress transfer) {

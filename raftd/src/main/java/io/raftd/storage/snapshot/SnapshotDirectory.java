@@ -5,7 +5,6 @@ import io.raftd.names.SnapshotStep;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.node.port.StateMachine;
-import io.raftd.node.port.StateTooLarge;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
@@ -74,6 +73,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile boolean archiving;
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
     private final SnapshotMeter meter = new SnapshotMeter();
+    private @Nullable ArrivalCheck arrival;
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
@@ -360,6 +360,35 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return parts.stage(snapshot, offset, bytes);
     }
 
+    @Override
+    public synchronized void check(Snapshot snapshot, StateMachine reader, boolean keep)
+            throws IOException {
+        checkOpen();
+        follow(snapshot, reader, keep);
+    }
+
+    private ArrivalCheck follow(Snapshot snapshot, StateMachine reader, boolean keep)
+            throws IOException {
+        String part = PartFiles.part(snapshot);
+        long stored = Math.min(files.size(part), snapshot.bytes());
+        ArrivalCheck check = arrival;
+        if (check == null || !check.continues(snapshot, stored) || check.keeps() && !keep) {
+            endCheck();
+            check = new ArrivalCheck(snapshot, cluster(), reader, keep, source(part), meter);
+            arrival = check;
+        }
+        check.follow(stored);
+        return check;
+    }
+
+    @Override
+    public synchronized void endCheck() {
+        if (arrival != null) {
+            arrival.cancel();
+            arrival = null;
+        }
+    }
+
     /**
      * {@inheritDoc}
      *
@@ -372,7 +401,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             throws IOException {
         checkOpen();
         String part = PartFiles.part(snapshot);
-        if (!isLoadable(part, snapshot, reader)) {
+        if (!follow(snapshot, reader, arrival != null && arrival.keeps()).isLoadable()) {
+            endCheck();
             files.delete(part);
             return false;
         }
@@ -417,8 +447,12 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized StateMachine load(Snapshot snapshot, StateMachine reader) {
         meter.begin(SnapshotStep.LOADING, snapshot.bytes());
         try {
-            return new SnapshotScan(new FailStopFiles(files), cluster(), meter::count)
-                    .load(snapshot, reader);
+            StateMachine kept = arrival == null ? null : arrival.load(snapshot);
+            endCheck();
+            return kept != null
+                    ? kept
+                    : new SnapshotScan(new FailStopFiles(files), cluster(), meter::count)
+                            .load(snapshot, reader);
         } finally {
             meter.end();
         }
@@ -444,50 +478,20 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return history.receiver().receive(snapshot.index(), back, bytes);
     }
 
-    /**
-     * Checks a received file and its state in one pass. Returns false if the file is not the
-     * snapshot, and throws if it is, but the reader rejects its state.
-     */
-    private boolean isLoadable(String part, Snapshot snapshot, StateMachine reader)
-            throws IOException {
-        meter.begin(SnapshotStep.VERIFYING, snapshot.bytes());
-        try {
-            SnapshotReader in = new SnapshotReader(input(part));
-            in.parse(state -> {
-                reader.check(state);
-                return reader;
-            });
-            return matches(in, snapshot);
-        } catch (DamagedSnapshotException | StateTooLarge e) {
-            if (isWhole(part, snapshot)) {
-                throw e;
-            }
-            return false;
-        } finally {
-            meter.end();
-        }
-    }
-
-    private boolean isWhole(String part, Snapshot snapshot) throws IOException {
-        try {
-            return matches(new SnapshotReader(input(part)), snapshot);
-        } catch (DamagedSnapshotException e) {
-            return false;
-        }
-    }
-
-    /** Returns whether a file is {@code snapshot} and belongs to this cluster. */
-    private boolean matches(SnapshotReader in, Snapshot snapshot) throws IOException {
-        return in.header().cluster().equals(cluster()) && in.end().equals(snapshot);
-    }
-
     private InputStream input(String file) {
+        FileInput.Source source = source(file);
         return new FileInput((position, into) -> {
-            checkOpen();
-            int read = files.read(file, position, into);
+            int read = source.read(position, into);
             meter.count(read);
             return read;
         });
+    }
+
+    private FileInput.Source source(String file) {
+        return (position, into) -> {
+            checkOpen();
+            return files.read(file, position, into);
+        };
     }
 
     /**
@@ -543,6 +547,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public void close() {
         closed = true;
         synchronized (this) {
+            endCheck();
             try {
                 files.close();
             } catch (IOException e) {
