@@ -108,6 +108,9 @@ final class Service {
     /** The settings that are in force, which a reload can change. */
     private volatile List<SettingInfo> inForce;
 
+    /** The changed settings that the last reload could not apply. */
+    private volatile List<String> needsRestart = List.of();
+
     private final Object noting = new Object();
     private @Nullable RunState state;
     private final MarkerFile pid;
@@ -294,10 +297,11 @@ final class Service {
     private StoredData read(DataFiles files) {
         StoredData stored = StoredData.open(
                 files, AssemblySettings.storage(config, new DiskThread("raftd-flush", this::fail)));
-        Advice missingSeeds = stored.opened().recovered().isMember() ? null : config.missingSeeds();
-        if (missingSeeds != null) {
+        Advice obstacle =
+                stored.opened().recovered().isMember() ? null : config.obstacleToJoining();
+        if (obstacle != null) {
             stored.opened().storage().close();
-            throw ExitException.usage(missingSeeds);
+            throw ExitException.usage(obstacle);
         }
         return stored;
     }
@@ -309,7 +313,7 @@ final class Service {
                 config,
                 found.opened().recovered().isMember(),
                 version,
-                new SelfReport(() -> inForce, diagnostics.buffer()::read));
+                new SelfReport(() -> inForce, () -> needsRestart, diagnostics.buffer()::read));
         Daemon made = loop.submit(() -> new Daemon(
                         config,
                         found,
@@ -528,6 +532,7 @@ final class Service {
      */
     private void checkChanges(SettingValues current, String tlsProblem) {
         List<String> changed = current.needRestart(options);
+        needsRestart = changed;
         try {
             String rest = "";
             if (!changed.isEmpty() || config.tls() == null && !current.policy().isEmpty()) {

@@ -172,11 +172,11 @@ final class StartupCheck {
         if (mismatch != null) {
             err.println("raftd: warning: " + mismatch.text());
         }
-        Advice missingSeeds = config.missingSeeds();
-        if (missingSeeds == null) {
+        Advice obstacle = config.obstacleToJoining();
+        if (obstacle == null) {
             good(what);
         } else {
-            bad(ExitCode.USAGE, missingSeeds);
+            bad(ExitCode.USAGE, obstacle);
         }
     }
 

@@ -34,7 +34,7 @@ class StartErrorsTranscriptTest {
 
     @Test
     void emptyDirectory() {
-        assertThat(ExitException.usage(requireNonNull(config("127.0.0.1:7001").missingSeeds()))
+        assertThat(ExitException.usage(requireNonNull(config("127.0.0.1:7001").obstacleToJoining()))
                         .text())
                 .isEqualTo("""
                 raftd: /d is empty

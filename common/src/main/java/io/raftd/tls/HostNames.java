@@ -25,7 +25,7 @@ public final class HostNames {
     }
 
     /** Returns whether a certificate's name covers a host. A leading * stands for one label. */
-    static boolean covers(String listed, String host) {
+    public static boolean covers(String listed, String host) {
         int dot = host.indexOf('.');
         return areSame(listed, host)
                 || dot > 0 && ipAddress(host) == null && areSame(listed, "*" + host.substring(dot));

@@ -136,6 +136,16 @@ public enum FindingCode {
     STALE_BOOTSTRAP(warning()),
     /** The leader changed often in the last ten minutes. */
     UNSTABLE_LEADERSHIP(warning()),
+    /** A node has ended several times without a clean stop. */
+    REPEATED_CRASHES(warning().as(SYMPTOM)),
+    /** The process of a node has stood still several times. */
+    REPEATED_PAUSES(warning().as(SYMPTOM)),
+    /** A follower keeps falling silent or behind, and recovers each time. */
+    UNSTEADY_CONTACT(warning().as(SYMPTOM)),
+    /** A node's configuration file has changed in a setting that a reload cannot apply. */
+    RESTART_PENDING(warning()),
+    /** A member's certificate does not name the member's address. */
+    CERTIFICATE_LACKS_ADDRESS(warning()),
     /** The cluster loses its quorum if one particular host fails. */
     HOST_HOLDS_QUORUM(warning()),
     OTHER_CLUSTER(warning().from(Code.OTHER_CLUSTER, ReasonFinding::otherCluster)),

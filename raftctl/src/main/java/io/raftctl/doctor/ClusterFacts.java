@@ -1,16 +1,12 @@
 package io.raftctl.doctor;
 
-import com.google.protobuf.ByteString;
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.events.CollectedEvents;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.NodeView.Membership;
-import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +23,6 @@ record ClusterFacts(
         List<ClockOffset> clocks,
         CollectedEvents journals,
         long maxLag) {
-    /** A node that answered, and its status. */
-    record Answer(NodeView node, Status status) {
-        String name() {
-            return node.name();
-        }
-    }
-
     ClusterFacts {
         polls = List.copyOf(polls);
         clocks = List.copyOf(clocks);
@@ -54,36 +43,7 @@ record ClusterFacts(
 
     /** Returns the members that answered the last poll. */
     List<Answer> members() {
-        return members(now());
-    }
-
-    static List<Answer> members(ClusterView view) {
-        return answers(view).stream()
-                .filter(answer -> answer.node().membership() != Membership.NONE)
-                .toList();
-    }
-
-    /** Returns the nodes that answered with this cluster's id, including non-members. */
-    static List<Answer> own(ClusterView view) {
-        String cluster = String.valueOf(view.clusterId());
-        return answers(view).stream()
-                .filter(answer -> id(answer.status().getCluster()).equals(cluster))
-                .toList();
-    }
-
-    /** Returns all nodes that answered the last poll. */
-    List<Answer> answers() {
-        return answers(now());
-    }
-
-    private static List<Answer> answers(ClusterView view) {
-        List<Answer> answers = new ArrayList<>();
-        for (NodeView node : view.nodes()) {
-            if (node.status() != null) {
-                answers.add(new Answer(node, node.status()));
-            }
-        }
-        return answers;
+        return Answer.members(now());
     }
 
     /** Returns the leader's answer to the last poll, or null. */
@@ -112,11 +72,5 @@ record ClusterFacts(
     Status statusBefore(NodeView replica) {
         NodeView before = before(replica);
         return before == null ? null : before.status();
-    }
-
-    /** Formats a UUID, or returns "none" if the bytes are not a UUID. */
-    static String id(ByteString id) {
-        UUID uuid = id.size() == Uuids.BYTES ? Uuids.uuid(id) : null;
-        return uuid == null ? "none" : uuid.toString();
     }
 }

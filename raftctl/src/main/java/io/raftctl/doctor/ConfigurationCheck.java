@@ -1,9 +1,9 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Findings;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;

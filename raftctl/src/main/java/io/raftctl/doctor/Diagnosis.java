@@ -1,5 +1,6 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Causes;
 import io.raftctl.diagnosis.Finding;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The combined result of all checks of {@code raftctl doctor}.
@@ -27,6 +29,7 @@ record Diagnosis(long timeMs, ClusterView view, List<Finding> findings, List<Str
         for (Map.Entry<String, DoctorCheck> check : DoctorCheck.ALL) {
             findings.addAll(check.getValue().examine(facts));
         }
+        findings.addAll(Assessment.of(facts.now()).advisories());
         findings.sort(Comparator.comparing(finding -> finding.code().severity()));
         // Several polls and the journals can show a divergence that a single poll does not.
         ClusterView view = facts.now();
@@ -39,7 +42,10 @@ record Diagnosis(long timeMs, ClusterView view, List<Finding> findings, List<Str
                 facts.timeMs(),
                 view,
                 List.copyOf(findings),
-                DoctorCheck.ALL.stream().map(Map.Entry::getKey).toList());
+                Stream.concat(
+                                DoctorCheck.ALL.stream().map(Map.Entry::getKey),
+                                Assessment.ruleNames().stream())
+                        .toList());
     }
 
     List<Cause> causes() {

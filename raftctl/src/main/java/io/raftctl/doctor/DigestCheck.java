@@ -1,8 +1,8 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.StateDigests;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -74,7 +74,7 @@ final class DigestCheck implements DoctorCheck {
 
     private static DigestTable table(List<TimedView> polls) {
         DigestTable table = new DigestTable();
-        polls.forEach(poll -> ClusterFacts.own(poll.view()).forEach(table::add));
+        polls.forEach(poll -> Answer.own(poll.view()).forEach(table::add));
         return table;
     }
 

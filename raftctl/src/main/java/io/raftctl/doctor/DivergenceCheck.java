@@ -1,5 +1,6 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftd.client.view.AlarmText;
@@ -17,7 +18,7 @@ final class DivergenceCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        for (ClusterFacts.Answer node : ClusterFacts.own(facts.now())) {
+        for (Answer node : Answer.own(facts.now())) {
             for (String code : node.status().getAlarmsList()) {
                 if (new Alarm(code, node.name()).isDiverged()) {
                     AlarmText text = AlarmText.of(code, node.status());

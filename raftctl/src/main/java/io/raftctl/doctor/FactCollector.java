@@ -5,8 +5,8 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.TrialRead;
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.MemberLookup;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftctl.events.CollectedEvents;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
@@ -103,7 +103,7 @@ final class FactCollector implements Closeable {
     private List<ClockOffset> clocks() {
         List<ClockOffset> clocks = new ArrayList<>();
         ClusterView view = polls.get(polls.size() - 1).view();
-        for (Answer member : ClusterFacts.members(view)) {
+        for (Answer member : Answer.members(view)) {
             long beforeMs = globals.machine().currentTimeMillis();
             long before = globals.machine().nanoTime();
             Outcome outcome = probe.client()

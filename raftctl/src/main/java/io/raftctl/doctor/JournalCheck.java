@@ -1,12 +1,9 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftctl.events.CollectedEvents;
-import io.raftctl.events.timeline.ElectionHistory;
-import io.raftctl.events.timeline.LeaderChange;
-import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
@@ -17,49 +14,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * A check of {@code raftctl doctor} that searches the nodes' event journals for recent disk faults
- * and frequent leader changes. It also reports journals that are damaged or could not be read.
+ * and reports journals that are damaged or could not be read.
  */
 final class JournalCheck implements DoctorCheck {
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
-    private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
-
-    /** Up to this many unplanned leader changes in ten minutes count as normal. */
-    private static final int MAX_CHANGES = 3;
-
-    /** A leader change with one of these causes does not indicate a failure. */
-    private static final Set<Cause> PLANNED = Set.of(
-            Cause.FIRST_ELECTION, Cause.TRANSFER, Cause.LEADER_REMOVED, Cause.LEADER_STOPPED);
 
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
-        leadership(facts, findings);
         faults(facts, findings);
         unread(facts, findings);
         flaws(facts, findings);
         return findings;
-    }
-
-    private static void leadership(ClusterFacts facts, List<Finding> findings) {
-        List<LeaderChange> changes = ElectionHistory.of(facts.journals().events()).stream()
-                .filter(change -> facts.timeMs() - change.timeMs() <= RECENT_MS)
-                .filter(change -> !PLANNED.contains(change.cause()))
-                .toList();
-        if (changes.size() > MAX_CHANGES) {
-            findings.add(Finding.of(
-                            FindingCode.UNSTABLE_LEADERSHIP,
-                            List.of(),
-                            changes.size() + " unplanned leader changes in 10 minutes",
-                            Step.run("elections", "history", "--since", "10m"))
-                    .with("changes", changes.size())
-                    .with("limit", MAX_CHANGES)
-                    .with("leaders", changes.stream().map(LeaderChange::leader).toList()));
-        }
     }
 
     private static void faults(ClusterFacts facts, List<Finding> findings) {

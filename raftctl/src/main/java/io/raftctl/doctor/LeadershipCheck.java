@@ -1,8 +1,8 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
@@ -47,7 +47,7 @@ final class LeadershipCheck implements DoctorCheck {
     private static void twoInOneTerm(ClusterFacts facts, List<Finding> findings) {
         Map<Long, TreeSet<String>> leaders = new TreeMap<>();
         for (TimedView poll : facts.polls()) {
-            for (Answer member : ClusterFacts.members(poll.view())) {
+            for (Answer member : Answer.members(poll.view())) {
                 String leader = followed(member.status());
                 if (!leader.isEmpty()) {
                     leaders.computeIfAbsent(member.status().getTerm(), term -> new TreeSet<>())
@@ -113,7 +113,7 @@ final class LeadershipCheck implements DoctorCheck {
     }
 
     private static void risingTerm(ClusterFacts facts, List<Finding> findings) {
-        Long before = highest(ClusterFacts.members(facts.first()));
+        Long before = highest(Answer.members(facts.first()));
         Long now = highest(facts.members());
         if (before != null && now != null && now > before) {
             findings.add(Finding.of(

@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cli.Globals;
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.Split;
 import io.raftctl.playground.DirectoryOption;
@@ -19,7 +20,7 @@ import java.util.List;
 record PlaygroundAdvice(Playground playground, List<String> options) {
     /** Returns the diagnosis unchanged, unless the cluster is a playground of this user. */
     static Diagnosis adapt(Diagnosis diagnosis, Globals globals) {
-        return ClusterFacts.members(diagnosis.view()).stream()
+        return Answer.members(diagnosis.view()).stream()
                 .filter(member -> member.status().hasFaults())
                 .flatMap(member -> Playground.serving(member.node().address()).stream())
                 .findFirst()

@@ -1,9 +1,9 @@
 package io.raftctl.doctor;
 
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Timers;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;

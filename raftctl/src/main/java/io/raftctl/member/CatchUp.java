@@ -7,7 +7,7 @@ import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.TransferWatch;
-import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.Assessment;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -109,11 +109,11 @@ final class CatchUp {
         }
         if (deadline.isOver()) {
             throw new Failure(ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout")
-                    .withDetails(new Findings(view).about(id));
+                    .withDetails(Assessment.of(view).about(id));
         }
         if (stall.isOver()) {
             List<String> details = new ArrayList<>(List.of(describeProgress(view, node)));
-            details.addAll(new Findings(view).about(id));
+            details.addAll(Assessment.of(view).about(id));
             throw new Failure(
                             ErrorCode.WAIT_TIMED_OUT,
                             id + " made no progress for "

@@ -10,7 +10,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.TransferWatch;
-import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.Assessment;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.names.TransferResult;
@@ -202,7 +202,7 @@ final class SnapshotInstall {
                                 + (match < index
                                         ? " has not reached index " + index
                                         : " has not installed the snapshot"))
-                .withDetails(new Findings(view).about(member.name())));
+                .withDetails(Assessment.of(view).about(member.name())));
         return match >= index;
     }
 

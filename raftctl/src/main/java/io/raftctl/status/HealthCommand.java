@@ -11,7 +11,6 @@ import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.MaxLagOption;
 import io.raftctl.cluster.PlainPasswords;
 import io.raftctl.diagnosis.Assessment;
-import io.raftctl.diagnosis.Findings;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
@@ -110,7 +109,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             public void text(TextPage page) {
                 ClusterSummary summary = ClusterSummary.of(view);
                 page.line(summary.tone(), summary.word(), summary.afterWord());
-                new Findings(view).summary().forEach(page::line);
+                Assessment.of(view).summary().forEach(page::line);
                 PlainPasswords.notes(view).forEach(note -> page.line("note: " + note));
             }
 

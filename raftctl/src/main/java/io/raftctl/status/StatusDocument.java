@@ -18,6 +18,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.ProgressBar;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
+import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.Lease;
@@ -80,6 +81,14 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             problems(page, findings);
         }
         if (page.style().headers()) {
+            int warnings = Assessment.of(view).warnings().size();
+            if (warnings > 0) {
+                page.line("");
+                page.line(
+                        Tone.WARNING,
+                        Phrases.count(warnings, "warning"),
+                        ", see: " + commands.address(Step.run("doctor")));
+            }
             AutopilotStatus autopilot = new AutopilotStatus(view);
             autopilot.text(page);
             view.joiners().stream()

@@ -9,7 +9,7 @@ import io.raftctl.cluster.CatchUpWatch;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.WaitCondition;
-import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.Assessment;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
@@ -122,9 +122,9 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         Step next = Step.run("doctor");
         if (view.has(Reason.Code.NO_QUORUM)) {
             message += ": " + view.quorum();
-            new Findings(view).causes().forEach(cause -> details.add(cause.brief()));
+            Assessment.of(view).causes().forEach(cause -> details.add(cause.brief()));
         } else {
-            details.addAll(new Findings(view).summary());
+            details.addAll(Assessment.of(view).summary());
         }
         for (WaitCondition condition : missing) {
             if (condition.node() != null && view.member(condition.node()) == null) {

@@ -98,7 +98,8 @@ class FindingsTest {
     void warningOfARuleDegradesAHealthyClusterAndIsShownEverywhere() {
         ClusterView view = view(n1, n2, n3);
         Finding slow = Finding.of(FindingCode.SLOW_DISK, "n2", "n2 is slow", Step.run("doctor"));
-        Assessment assessment = new Assessment(view, List.of(slow));
+        Assessment assessment =
+                new Assessment(view, new Findings(view, List.of(slow), false, node -> null));
         assertThat(assessment.verdict()).isEqualTo(Verdict.DEGRADED);
         assertThat(assessment.health()).isEqualTo(Health.DEGRADED);
         assertThat(assessment.problems())
@@ -114,7 +115,9 @@ class FindingsTest {
     @Test
     void noteOfARuleLeavesTheClusterHealthy() {
         Finding note = Finding.of(FindingCode.STALE_JOIN, "n2", "n2 is odd", Step.run("doctor"));
-        Assessment assessment = new Assessment(view(n1, n2, n3), List.of(note));
+        ClusterView view = view(n1, n2, n3);
+        Assessment assessment =
+                new Assessment(view, new Findings(view, List.of(note), false, node -> null));
         assertThat(assessment.verdict()).isEqualTo(Verdict.HEALTHY);
         assertThat(assessment.problems()).isEmpty();
     }

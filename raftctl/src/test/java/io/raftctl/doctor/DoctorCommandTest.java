@@ -25,6 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the output and exit codes of {@code raftctl doctor} against a fake cluster. */
 class DoctorCommandTest {
+    private static final List<String> CHECKS = List.of(("health leader state history configuration"
+                    + " zones replication connections writes clocks journals versions passwords"
+                    + " addresses hosts strangers autopilot limits disks archives settings faults"
+                    + " incidents changes")
+            .split(" ", -1));
+
     private final FakeCluster cluster = new FakeCluster();
 
     @BeforeEach
@@ -70,11 +76,7 @@ class DoctorCommandTest {
         assertThat(result.out())
                 .isEqualTo("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n"
                         + "No problems found\n\n3 of 3 nodes answered\n"
-                        + "Checks: health, addresses, leader, state, history, configuration, "
-                        + "hosts, strangers, autopilot, "
-                        + "replication, connections, limits, disks, archives, "
-                        + "writes, "
-                        + "clocks, journals, versions, settings, passwords, faults\n");
+                        + "Checks: " + String.join(", ", CHECKS) + "\n");
         assertThat(result.err()).isEmpty();
     }
 
@@ -123,12 +125,7 @@ class DoctorCommandTest {
                         + " fsyncs on n2 take 152 ms or longer\","
                         + "\"cause\":0,\"evidence\":"
                         + "{\"forceP99Us\":152000,\"limitUs\":100000},\"next\":\"raftctl status -o"
-                        + " wide\"}],\"checks\":[\"health\",\"addresses\",\"leader\",\"state\","
-                        + "\"history\",\"configuration\",\"hosts\",\"strangers\","
-                        + "\"autopilot\",\"replication\","
-                        + "\"connections\",\"limits\",\"disks\",\"archives\","
-                        + "\"writes\",\"clocks\",\"journals\","
-                        + "\"versions\",\"settings\",\"passwords\",\"faults\"]}");
+                        + " wide\"}],\"checks\":[\"" + String.join("\",\"", CHECKS) + "\"]}");
     }
 
     @Test

@@ -3,11 +3,11 @@ package io.raftctl.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Findings;
 import io.raftctl.diagnosis.Severity;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Verdict;

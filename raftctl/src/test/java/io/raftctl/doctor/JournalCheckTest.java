@@ -4,62 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the findings that {@code raftctl doctor} derives from the nodes' event journals. */
 class JournalCheckTest {
     private static final long MINUTE_MS = 60_000;
-
-    /** Builds a history with one leader failure per minute. The last failure was a minute ago. */
-    private static FactsFixture elections(int times) {
-        FactsFixture fixture = new FactsFixture();
-        for (int i = 0; i < times; i++) {
-            long agoMs = (times - i) * MINUTE_MS;
-            String old = i % 2 == 0 ? "n2" : "n1";
-            String next = i % 2 == 0 ? "n1" : "n2";
-            fixture.event(
-                    next,
-                    agoMs,
-                    i + 1L,
-                    "vote_requested",
-                    Map.of("leader", old, "silentMs", 1400L));
-            fixture.event(
-                    next,
-                    agoMs,
-                    i + 1L,
-                    "leader_elected",
-                    Map.of("leader", next, "votes", List.of("n1", "n2"), "electionMs", 90L));
-        }
-        return fixture;
-    }
-
-    @Test
-    void reportsFrequentLeaderChanges() {
-        FactsFixture fixture = elections(4);
-        assertThat(fixture.codes()).containsExactly(FindingCode.UNSTABLE_LEADERSHIP);
-        Finding finding = fixture.finding(FindingCode.UNSTABLE_LEADERSHIP);
-        assertThat(finding.next()).hasToString("raftctl elections history --since 10m");
-        assertThat(finding.evidence())
-                .containsEntry("changes", 4L)
-                .containsEntry("leaders", List.of("n1", "n2", "n1", "n2"));
-        assertThat(elections(3).codes()).isEmpty();
-    }
-
-    @Test
-    void ignoresLeaderChangesOlderThanTenMinutes() {
-        FactsFixture fixture = elections(4);
-        ClusterFacts facts = fixture.facts();
-        ClusterFacts later = new ClusterFacts(
-                facts.timeMs() + 8 * MINUTE_MS,
-                facts.polls(),
-                facts.clocks(),
-                facts.journals(),
-                facts.maxLag());
-        assertThat(new JournalCheck().examine(facts)).hasSize(1);
-        assertThat(new JournalCheck().examine(later)).isEmpty();
-    }
 
     @Test
     void reportsDiskFaultsOfLastHour() {

@@ -243,7 +243,7 @@ class LayeringTest {
             Map.entry(
                     OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
-            Map.entry(DIAGNOSIS, Set.of(CLIENT, PROTOCOL, OUTPUT)),
+            Map.entry(DIAGNOSIS, Set.of(CLIENT, PROTOCOL, OUTPUT, FILES, TLS)),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
                     DASHBOARD_UI,

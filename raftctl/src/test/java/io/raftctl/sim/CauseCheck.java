@@ -132,6 +132,7 @@ record CauseCheck(Truth truth, Workstation raftctl) {
                         "STALLED",
                         "TRANSFER_STALLED",
                         "LATE_CONTACT",
+                        "UNSTEADY_CONTACT",
                         "CUT_OFF",
                         "OTHER_CONFIGURATION");
             // The disk of a node that is no member yet shows as a STORAGE_FAULT.

@@ -84,7 +84,8 @@ public final class NodeAssembly {
                 host::nanoTime,
                 setup.slowWrite(),
                 (fields, term) -> recorder.journal().record(EventType.SLOW_WRITE, term, fields));
-        metrics = new NodeGauges(storage, resources, tracer, this::node, host);
+        metrics = new NodeGauges(
+                storage, resources, tracer, recorder.journal().trouble(), this::node, host);
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         node = createNode(stored, setup, resources);
 
@@ -190,7 +191,7 @@ public final class NodeAssembly {
             idleChecks = 0;
             archive.prune(host.wallTimeMs());
         }
-        recorder.check(node, host.nanoTime(), host.wallTimeMs());
+        recorder.check(node, status, host.nanoTime(), host.wallTimeMs());
         host.schedule(this::check, CHECK_MS);
     }
 

@@ -5,6 +5,7 @@ import io.raftd.metrics.Rate;
 import io.raftd.node.Node;
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.DiskPlan;
+import io.raftd.protocol.wire.Incident;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
@@ -13,6 +14,7 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.admin.Gauges;
+import io.raftd.server.events.RecentTrouble;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.log.LogUsage;
 import io.raftd.text.LinkProblem;
@@ -37,6 +39,7 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     private final Histogram fsyncs;
     private final @Nullable Supplier<TlsStatus> tls;
     private final WriteTracer tracer;
+    private final RecentTrouble trouble;
     private final NodeHost clock;
     private final long startedAt;
     private final Rate served;
@@ -51,8 +54,10 @@ final class NodeGauges implements Gauges, Consumer<Event> {
             DataDirectory storage,
             NodeResources resources,
             WriteTracer tracer,
+            RecentTrouble trouble,
             Supplier<Node> node,
             NodeHost clock) {
+        this.trouble = trouble;
         this.clock = clock;
         startedAt = clock.nanoTime();
         this.node = node;
@@ -197,6 +202,11 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     @Override
     public List<Member> elsewhere() {
         return links.elsewhere();
+    }
+
+    @Override
+    public List<Incident> incidents() {
+        return trouble.before(clock.wallTimeMs());
     }
 
     @Override

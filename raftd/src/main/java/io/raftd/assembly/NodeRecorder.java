@@ -6,6 +6,7 @@ import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.server.events.ClockRecorder;
+import io.raftd.server.events.ContactRecorder;
 import io.raftd.server.events.DiskWarnings;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.events.QuorumRecorder;
@@ -25,6 +26,7 @@ public final class NodeRecorder {
     private final DiskWarnings disk = new DiskWarnings(this::record);
     private final ClockRecorder clock = new ClockRecorder(this::record);
     private final QuorumRecorder quorum;
+    private final ContactRecorder contact;
     private final OperatorWarnings warnings;
     private final String version;
 
@@ -45,7 +47,9 @@ public final class NodeRecorder {
                 host::execute,
                 host::wallTimeMs);
         Duration timeout = Duration.ofNanos(setup.options().settings().electionTimeout());
+        journal.recall();
         quorum = new QuorumRecorder(this::record, timeout.toMillis());
+        contact = new ContactRecorder(journal.trouble(), timeout.toMillis());
         warnings = new OperatorWarnings(new SlowDiskDetector(resources.fsyncs(), timeout), disk);
         version = setup.version();
         notes = stored.opened().notes();
@@ -76,10 +80,11 @@ public final class NodeRecorder {
         }
     }
 
-    void check(Node node, long nowNs, long wallTimeMs) {
+    void check(Node node, NodeStatus status, long nowNs, long wallTimeMs) {
         warnings.observe(node, nowNs);
         clock.observe(nowNs, wallTimeMs);
         quorum.observe(node, nowNs);
+        contact.observe(status.term(), status.membership().peers(), nowNs, wallTimeMs);
     }
 
     void afterTurn(Node node) {

@@ -263,12 +263,14 @@ public record DaemonConfig(
     }
 
     /**
-     * Returns the problem if neither {@code --bootstrap} nor {@code --join} is set, otherwise null.
-     * The error applies only to a node that does not belong to a cluster yet.
+     * Returns why a node that does not belong to a cluster yet could never get into one, or null.
      */
     @Nullable
-    public Advice missingSeeds() {
-        return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
+    public Advice obstacleToJoining() {
+        if (!seeds.addresses().isEmpty() && !addresses.advertised()) {
+            return LoopbackName.problem(listen(), host(listen()), seeds.addresses());
+        }
+        return seeds.addresses().isEmpty()
                 ? Advice.of(
                         data + " is empty",
                         "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")

@@ -3,6 +3,7 @@ package io.raftd.security;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.text.Advice;
+import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.CertificatePath;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
@@ -193,6 +194,9 @@ public final class NodeCertificate {
                 .setValidUntilMs(earliestMs(paths.stream().map(CertificatePath::validUntil)))
                 .setRenewByMs(earliestMs(paths.stream().map(CertificatePath::renewBy)))
                 .setSignerKey(Certificates.fingerprint(signer.getPublicKey()));
+        if (CertificateClaims.statesRole(own)) {
+            status.addAllHosts(CertificateClaims.of(own).hosts());
+        }
         forClients
                 .authorities()
                 .certificates()

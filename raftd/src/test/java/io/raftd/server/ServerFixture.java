@@ -503,7 +503,7 @@ final class ServerFixture {
                         .build());
         return new Housekeeping(
                 new Housekeeping.Options(Path.of("no-data"), Duration.ofDays(1), null),
-                new SelfReport(() -> settings, read -> messages),
+                new SelfReport(() -> settings, List::of, read -> messages),
                 job -> {},
                 task -> {},
                 Runnable::run);

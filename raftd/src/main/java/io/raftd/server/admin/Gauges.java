@@ -2,6 +2,7 @@ package io.raftd.server.admin;
 
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.DiskPlan;
+import io.raftd.protocol.wire.Incident;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
@@ -88,6 +89,11 @@ public interface Gauges {
 
     /** Returns the disk ids of the nodes that have answered this one's search for a cluster. */
     List<UUID> seedDisks();
+
+    /** Returns what has disturbed the node or its followers in the last ten minutes. */
+    default List<Incident> incidents() {
+        return List.of();
+    }
 
     /** Returns the addresses in {@code --join}. */
     List<String> joinAddresses();

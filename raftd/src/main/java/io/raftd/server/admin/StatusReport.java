@@ -153,7 +153,9 @@ public final class StatusReport {
         status.addAllPools(pools.usage())
                 .addAllMemoryWarnings(memoryWarnings)
                 .setFileSystem(fileSystem);
-        status.addAllSharedSettings(housekeeping.self().sharedSettings());
+        status.addAllSharedSettings(housekeeping.self().sharedSettings())
+                .addAllNeedsRestart(housekeeping.self().needsRestart())
+                .addAllIncidents(gauges.incidents());
         status.setCoordination(store.apply(now.machine().clusterTimeMs()));
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));

@@ -41,12 +41,16 @@ public final class EventJournal implements Consumer<Event> {
 
     private static final int MAX_READS = 16;
 
+    /** How many of the newest events a start searches for recent trouble. */
+    private static final int RECALLED = 2000;
+
     private final ReplicaId self;
     private final Journal journal;
     private final Executor writer;
     private final Executor loop;
     private final LongSupplier wallClock;
     private final RepeatedEvents repeats = new RepeatedEvents();
+    private final RecentTrouble trouble = new RecentTrouble();
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong droppedTotal = new AtomicLong();
@@ -124,6 +128,32 @@ public final class EventJournal implements Consumer<Event> {
         record(EventType.STARTED, now.term(), values);
     }
 
+    /** Returns the summary of the recent events. */
+    public RecentTrouble trouble() {
+        return trouble;
+    }
+
+    /**
+     * Adds the events of earlier runs to {@link #trouble}. Call this before any event is recorded.
+     */
+    public void recall() {
+        writer.execute(() -> {
+            try {
+                long last = journal.read(Long.MAX_VALUE - 1, 0).lastSeq();
+                for (JournalPage.Item item : journal.read(
+                                Math.max(0, last - RECALLED), (int) MAX_WAITING)
+                        .items()) {
+                    trouble.accept(JournalEvent.newBuilder()
+                            .mergeFrom(item.event())
+                            .setSeq(item.seq())
+                            .build());
+                }
+            } catch (IOException e) {
+                log.warn("cannot read the event journal: {}", FileProblem.reason(e));
+            }
+        });
+    }
+
     private void add(JournalEvent.Builder event) {
         byte[] bytes = encode(event);
         if (waiting.addAndGet(bytes.length) > MAX_WAITING) {
@@ -132,10 +162,11 @@ public final class EventJournal implements Consumer<Event> {
             droppedTotal.incrementAndGet();
             return;
         }
-        long term = event.getTerm();
+        JournalEvent built = event.build();
         writer.execute(() -> {
             waiting.addAndGet(-bytes.length);
-            write(bytes, term);
+            trouble.accept(built);
+            write(bytes, built.getTerm());
         });
     }
 

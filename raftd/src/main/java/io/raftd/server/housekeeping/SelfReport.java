@@ -15,14 +15,18 @@ import java.util.function.Supplier;
 public final class SelfReport {
     /** For a node that is not a process of its own, as in the simulator. */
     public static final SelfReport EMPTY =
-            new SelfReport(List::of, read -> MessagesPage.getDefaultInstance());
+            new SelfReport(List::of, List::of, read -> MessagesPage.getDefaultInstance());
 
     private final Supplier<List<SettingInfo>> settings;
+    private final Supplier<List<String>> needsRestart;
     private final Function<MessagesRead, MessagesPage> messages;
 
     public SelfReport(
-            Supplier<List<SettingInfo>> settings, Function<MessagesRead, MessagesPage> messages) {
+            Supplier<List<SettingInfo>> settings,
+            Supplier<List<String>> needsRestart,
+            Function<MessagesRead, MessagesPage> messages) {
         this.settings = settings;
+        this.needsRestart = needsRestart;
         this.messages = messages;
     }
 
@@ -40,6 +44,11 @@ public final class SelfReport {
                 .filter(setting -> setting.getAgreement() != SettingInfo.Agreement.OWN)
                 .map(setting -> setting.toBuilder().clearSource().clearPlace().build())
                 .toList();
+    }
+
+    /** Returns the keys of the changed settings that the last reload could not apply. */
+    public List<String> needsRestart() {
+        return needsRestart.get();
     }
 
     public MessagesPage messages(MessagesRead read) {

@@ -1,9 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.diagnosis.Split;
-import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
 import io.raftd.text.Phrases;
@@ -14,15 +11,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A check of {@code raftctl doctor} that reports members on which fault injection is enabled. It
- * also reports any injected faults that are active.
+ * Reports members on which fault injection is enabled. It also reports any injected faults that are
+ * active.
  */
-final class InjectedFaultCheck implements DoctorCheck {
+final class InjectedFaultCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         List<Finding> findings = new ArrayList<>();
         List<String> enabled = new ArrayList<>();
-        for (Answer member : facts.members()) {
+        for (Answer member : Answer.members(view)) {
             if (member.status().hasFaults()) {
                 enabled.add(member.name());
                 Faults faults = member.status().getFaults();

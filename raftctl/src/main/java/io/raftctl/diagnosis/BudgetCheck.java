@@ -1,8 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -10,15 +8,15 @@ import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A check of {@code raftctl doctor} that names who uses up what a node has for its clients. */
-final class BudgetCheck implements DoctorCheck {
+/** Names who uses up what a node has for its clients. */
+final class BudgetCheck implements Rule {
     /** A single connection is refused from about here on. */
     private static final double NEARLY_FULL = 2 / 3.0;
 
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         List<Finding> findings = new ArrayList<>();
-        for (Answer member : facts.members()) {
+        for (Answer member : Answer.members(view)) {
             for (PoolUsage pool : member.status().getPoolsList()) {
                 if (pool.getUsed() > NEARLY_FULL * pool.getLimit()) {
                     findings.add(nearlyFull(member.name(), pool));

@@ -1,9 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.diagnosis.Timers;
-import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView;
 import io.raftd.files.FileSystemRisk;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
@@ -14,19 +11,16 @@ import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A check of {@code raftctl doctor} that finds members with slow fsyncs or an unsuitable file
- * system. Low disk space is reported by {@link HealthCheck} instead.
- */
-final class DiskCheck implements DoctorCheck {
+/** Finds members with slow fsyncs or an unsuitable file system. */
+final class DiskCheck implements Rule {
 
     /** An fsync counts as slow if it takes longer than this, and than a heartbeat interval. */
     private static final long SLOW_FSYNC_US = 100_000;
 
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         List<Finding> findings = new ArrayList<>();
-        for (Answer member : facts.members()) {
+        for (Answer member : Answer.members(view)) {
             Status status = member.status();
 
             long limitUs = Math.max(SLOW_FSYNC_US, Timers.of(status).heartbeatMs() * 1000);

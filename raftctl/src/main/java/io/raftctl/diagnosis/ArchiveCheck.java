@@ -1,8 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -12,15 +10,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A check of {@code raftctl doctor} that finds a cluster which lacks the room to go back as far as
- * {@code --keep-log} asks. One node that reaches back is enough, and a node that is only young is
- * no fault. It also finds the nodes that cannot archive at all.
+ * Finds a cluster which lacks the room to go back as far as {@code --keep-log} asks. One node that
+ * reaches back is enough, and a node that is only young is no fault. It also finds the nodes that
+ * cannot archive at all.
  */
-final class ArchiveCheck implements DoctorCheck {
+final class ArchiveCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
-        List<Finding> findings = new ArrayList<>(shortReach(facts));
-        List<String> apart = facts.members().stream()
+    public List<Finding> examine(ClusterView view) {
+        List<Finding> findings = new ArrayList<>(shortReach(view));
+        List<String> apart = Answer.members(view).stream()
                 .filter(member -> usage(member).getMountedApart())
                 .map(Answer::name)
                 .toList();
@@ -37,8 +35,8 @@ final class ArchiveCheck implements DoctorCheck {
         return findings;
     }
 
-    private static List<Finding> shortReach(ClusterFacts facts) {
-        List<Answer> cramped = facts.members().stream()
+    private static List<Finding> shortReach(ClusterView view) {
+        List<Answer> cramped = Answer.members(view).stream()
                 .filter(member -> usage(member).getLacksRoom())
                 .sorted(Comparator.comparingLong(member -> usage(member).getBaseIndex()))
                 .toList();
@@ -46,7 +44,7 @@ final class ArchiveCheck implements DoctorCheck {
             return List.of();
         }
         ArchiveUsage best = usage(cramped.get(0));
-        boolean covered = facts.members().stream()
+        boolean covered = Answer.members(view).stream()
                 .map(ArchiveCheck::usage)
                 .filter(other -> other.getWantedMs() > 0 && !other.getLacksRoom())
                 .anyMatch(other -> other.getBaseIndex() <= best.getBaseIndex()

@@ -1,8 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.diagnosis.MemberLookup;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.text.Phrases;
@@ -15,16 +13,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A check of {@code raftctl doctor} that finds voters that share a host and would therefore fail
- * together. Loopback addresses are ignored, because the nodes of a local cluster run on one host on
- * purpose.
+ * Finds voters that share a host and would therefore fail together. Loopback addresses are ignored,
+ * because the nodes of a local cluster run on one host on purpose.
  */
-final class SharedHostCheck implements DoctorCheck {
+final class SharedHostCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         Map<String, List<String>> byHost = new TreeMap<>();
         int voters = 0;
-        for (NodeView node : facts.now().nodes()) {
+        for (NodeView node : view.nodes()) {
             if (node.isVoter()) {
                 voters++;
                 byHost.computeIfAbsent(host(node), host -> new ArrayList<>()).add(node.name());

@@ -1,10 +1,7 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.diagnosis.MemberLookup;
-import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.AutopilotTask;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.names.TaskState;
 import io.raftd.text.Step;
@@ -12,12 +9,12 @@ import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A check of {@code raftctl doctor} that reports where the autopilot needs a person. */
-final class AutopilotCheck implements DoctorCheck {
+/** Reports where the autopilot needs a person. */
+final class AutopilotCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
+    public List<Finding> examine(ClusterView view) {
         List<Finding> findings = new ArrayList<>();
-        for (AutopilotTask task : facts.now().autopilotTasks()) {
+        for (AutopilotTask task : view.autopilotTasks()) {
             if (task.state() == TaskState.BLOCKED) {
                 findings.add(Finding.of(
                                 FindingCode.AUTOPILOT_BLOCKED,
@@ -33,16 +30,16 @@ final class AutopilotCheck implements DoctorCheck {
                         .with("address", task.address()));
             }
         }
-        for (Answer member : facts.members()) {
+        for (Answer member : Answer.members(view)) {
             if (member.status().getAutopilot()
-                    && facts.members().size() > 1
-                    && MemberLookup.hasStaleJoin(facts.now(), member.status())) {
+                    && Answer.members(view).size() > 1
+                    && MemberLookup.hasStaleJoin(view, member.status())) {
                 findings.add(staleJoin(member.name()));
             }
         }
-        NodeView leader = facts.now().leaderNode();
+        NodeView leader = view.leaderNode();
         if (leader != null && leader.status() != null) {
-            for (Answer member : facts.members()) {
+            for (Answer member : Answer.members(view)) {
                 String without = !member.status().getAutopilot()
                         ? member.name()
                         : leader.status().getAutopilot() ? null : leader.name();
