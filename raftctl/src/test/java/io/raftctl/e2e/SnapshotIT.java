@@ -1,5 +1,10 @@
 package io.raftctl.e2e;
 
+import static io.raftctl.e2e.SnapshotFiles.awaitEveryMs;
+import static io.raftctl.e2e.SnapshotFiles.files;
+import static io.raftctl.e2e.SnapshotFiles.killInTheMiddleOfTheTransfer;
+import static io.raftctl.e2e.SnapshotFiles.newestSnapshot;
+import static io.raftctl.e2e.SnapshotFiles.resumeTheTransfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,15 +12,10 @@ import com.google.gson.JsonElement;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,7 +61,7 @@ class SnapshotIT {
         }
         LiveNode lagging = daemons.get("n3");
         long last = goOnWithout(lagging);
-        long part = killInTheMiddleOfTheTransfer(lagging);
+        long part = killInTheMiddleOfTheTransfer(lagging, STATE);
         resumeTheTransfer(lagging, part);
         daemons.awaitAll("caught-up=n3", "healthy");
         awaitLogStartsAfter(last, "n3");
@@ -93,41 +93,6 @@ class SnapshotIT {
             return firstIndex("n1") > last + 1 && firstIndex("n2") > last + 1;
         });
         return last;
-    }
-
-    /** Returns how many bytes of the snapshot the node had received when it was killed. */
-    private static long killInTheMiddleOfTheTransfer(LiveNode node) {
-        node.launch();
-        awaitEveryMs().until(() -> partBytes(node) > STATE / 8);
-        node.kill();
-        long part = partBytes(node);
-        assertThat(part).as("size of the partial file").isBetween(STATE / 8, STATE);
-        return part;
-    }
-
-    /**
-     * Restarts the node and checks that the transfer resumes. The partly received file must never
-     * shrink, and must end up as the newest snapshot.
-     */
-    private static void resumeTheTransfer(LiveNode node, long part) {
-        Path newest = newestSnapshot(node);
-        List<Long> sizes = new ArrayList<>(List.of(part));
-        node.launch();
-        awaitEveryMs().until(() -> {
-            long size = partBytes(node);
-            if (size != sizes.get(sizes.size() - 1)) {
-                sizes.add(size);
-            }
-            return !newestSnapshot(node).equals(newest);
-        });
-        assertThat(sizes)
-                .as("sizes of the partial file, which count as 0 once the file is renamed")
-                .last()
-                .isEqualTo(0L);
-        assertThat(sizes.subList(0, sizes.size() - 1))
-                .as("sizes of the partial file")
-                .isSorted();
-        node.awaitReady();
     }
 
     private void restartAll() {
@@ -172,38 +137,6 @@ class SnapshotIT {
         assertThat(cutShort).as("snapshots that a kill left unfinished").isPositive();
         await().atMost(ProcessCluster.BOUND).until(() -> files(alone, ".tmp").isEmpty());
         daemons.succeed("log", "verify");
-    }
-
-    private static ConditionFactory awaitEveryMs() {
-        return await().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .atMost(ProcessCluster.BOUND);
-    }
-
-    /** Returns the size of the partly received snapshot, or 0 if there is none. */
-    private static long partBytes(LiveNode node) {
-        try {
-            List<Path> parts = files(node, ".part");
-            return parts.isEmpty() ? 0 : Files.size(parts.get(0));
-        } catch (NoSuchFileException renamed) {
-            return 0;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Path newestSnapshot(LiveNode node) {
-        List<Path> snapshots = files(node, ".snap");
-        return snapshots.get(snapshots.size() - 1);
-    }
-
-    /** Lists the files with this suffix in the snapshot directory, in index order. */
-    private static List<Path> files(LiveNode node, String suffix) {
-        try (Stream<Path> all = Files.list(node.data().resolve("snapshots"))) {
-            return all.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void awaitLogStartsAfter(long index, String id) {

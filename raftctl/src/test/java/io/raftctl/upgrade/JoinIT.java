@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.raftctl.e2e.NumberedKeys;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftctl.e2e.SnapshotFiles;
 import io.raftd.fixture.LiveNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,9 @@ class JoinIT {
     /** Slightly more entries than the log retains after compaction. */
     private static final int MORE_THAN_KEPT = 11_000;
 
+    private static final int LARGE_KEYS = 300;
+    private static final int LARGE_BYTES = 256 << 10;
+
     private static final String[] OPTIONS = {"--snapshot-entries=500", "--segment-size=64KiB"};
 
     @RegisterExtension
@@ -41,6 +45,45 @@ class JoinIT {
     @Test
     void nodeOfTheLastReleaseJoinsNewCluster() {
         join(today, Release.CURRENT, Release.LAST);
+    }
+
+    @Test
+    void transferFromTheLastReleaseResumes() {
+        resume(recent, Release.CURRENT);
+    }
+
+    @Test
+    void transferToTheLastReleaseResumes() {
+        resume(today, Release.LAST);
+    }
+
+    private static void resume(OperatedCluster cluster, Release receiving) {
+        cluster.bootstrap(1);
+        LiveNode learner = cluster.join("n2", receiving.checkout());
+        cluster.succeed("member", "add", "n2", learner.address(), "--learner");
+        cluster.succeed("snapshot", "take", "n2");
+        learner.kill();
+        NumberedKeys keys = new NumberedKeys(cluster, "large-", LARGE_BYTES);
+        keys.write(LARGE_KEYS);
+        await("a log without the learner's next entry")
+                .atMost(ProcessCluster.BOUND)
+                .until(() -> {
+                    keys.write(1);
+                    cluster.succeed("snapshot", "take", "n1");
+                    return cluster.look("log", "stats", "--node", "n1")
+                                    .get("firstIndex")
+                                    .getAsLong()
+                            > 20;
+                });
+
+        long stateBytes = (long) LARGE_KEYS * LARGE_BYTES;
+        long part = SnapshotFiles.killInTheMiddleOfTheTransfer(learner, stateBytes);
+        SnapshotFiles.resumeTheTransfer(learner, part);
+
+        cluster.awaitAll("healthy", "caught-up=n2");
+        cluster.succeed("member", "promote", "n2");
+        cluster.succeed("leader", "transfer", "n2");
+        keys.check();
     }
 
     private static void join(OperatedCluster cluster, Release members, Release joining) {

@@ -12,6 +12,9 @@ import io.raftd.raft.model.Snapshot;
  * has all that was sent.
  */
 final class Installation {
+    /** On a fast link, a chunk is this fraction of the window. */
+    private static final int CHUNKS_IN_WINDOW = 8;
+
     private final Snapshot snapshot;
 
     /** Whether an operator requested the transfer. */
@@ -29,6 +32,11 @@ final class Installation {
 
     /** Whether the peer has reported its offset since the last {@link #isStuck} call. */
     private boolean moved;
+
+    /** The bytes that the peer has confirmed since that call, and between the two last calls. */
+    private long bytesSinceTick;
+
+    private long bytesInTick;
 
     Installation(Snapshot snapshot, boolean wanted) {
         this.snapshot = snapshot;
@@ -61,6 +69,7 @@ final class Installation {
     /** Records the peer's answer to the message that had sent {@code sent} bytes. */
     void reached(long bytes, long sent) {
         moved = true;
+        bytesSinceTick += Math.max(0, Math.min(bytes, next) - offset);
         if (bytes < sent && (!probing || sent <= next)) {
             offset = bytes;
             next = bytes;
@@ -83,6 +92,15 @@ final class Installation {
         return due;
     }
 
+    /**
+     * Returns the size of the next chunk. Large chunks cost both nodes fewer turns, but on a slow
+     * link their rare answers would look like a stall. So they need a pace of one per heartbeat.
+     */
+    int chunkBytes(Settings settings) {
+        int large = Math.max(settings.chunkBytes(), settings.windowBytes() / CHUNKS_IN_WINDOW);
+        return bytesInTick >= large ? large : settings.chunkBytes();
+    }
+
     /** Records that the attempt to read a chunk from disk has completed or failed. */
     void read() {
         reading = false;
@@ -99,6 +117,8 @@ final class Installation {
     boolean isStuck() {
         boolean stuck = !moved && !reading;
         moved = false;
+        bytesInTick = bytesSinceTick;
+        bytesSinceTick = 0;
         return stuck;
     }
 }

@@ -13,7 +13,7 @@ package io.raftd.raft;
  *     applied
  * @param applyBytes the size limit for the committed entries in one
  *     {@link io.raftd.raft.model.Ready}
- * @param chunkBytes the size of a snapshot chunk in one InstallSnapshot
+ * @param chunkBytes the size of a snapshot chunk in one InstallSnapshot, unless the link is fast
  * @param keptEntries how many entries at most stay in the log even though a snapshot covers them.
  *     With these entries, a slightly lagging follower can catch up without the snapshot.
  */

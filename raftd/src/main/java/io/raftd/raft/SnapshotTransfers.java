@@ -236,7 +236,7 @@ final class SnapshotTransfers {
         if (i.beginRead(raft.settings().windowBytes())) {
             raft.outbox()
                     .read(new Ready.ChunkRead(
-                            peer, i.snapshot(), i.next(), raft.settings().chunkBytes()));
+                            peer, i.snapshot(), i.next(), i.chunkBytes(raft.settings())));
         }
     }
 
