@@ -108,7 +108,7 @@ class RestartIT {
         assertThat(hook.asked()).isEqualTo(order);
         JsonObject status = daemons.status();
         assertThat(status.get("term").getAsLong()).isEqualTo(term + 1);
-        assertThat(status.get("featureLevel").getAsInt()).isEqualTo(1);
+        assertThat(status.get("featureLevel").getAsInt()).isEqualTo(5);
         checkFinished();
     }
 
