@@ -1,17 +1,16 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Welcome;
-
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses which cluster a client uses when its configured endpoints report different cluster ids.
@@ -21,7 +20,8 @@ import java.util.Set;
  * contains every configured endpoint that reported a different cluster id. If exactly one cluster
  * fits, that cluster is chosen.
  *
- * <p>The choice is final once a request has been sent. This class does no I/O.
+ * <p>The choice is final once a request has been sent, unless the client
+ * {@linkplain ClusterMemory#following follows} its endpoints. This class does no I/O.
  */
 final class ClusterChoice {
     private final Set<Endpoint> given;
@@ -30,6 +30,7 @@ final class ClusterChoice {
 
     private ByteString chosen;
     private boolean isFinal;
+    private boolean follows;
 
     /** Starts with {@code required} as the final choice. An empty id allows any cluster. */
     ClusterChoice(List<Endpoint> given, ByteString required) {
@@ -49,7 +50,20 @@ final class ClusterChoice {
 
     /** Makes the choice final. Does nothing if no cluster has been chosen yet. */
     void settle() {
-        isFinal = !chosen.isEmpty();
+        isFinal |= !follows && !chosen.isEmpty();
+    }
+
+    /** Keeps the choice open for good, unless a cluster is required. */
+    void follow() {
+        follows = true;
+    }
+
+    boolean follows() {
+        return follows;
+    }
+
+    boolean isGiven(Endpoint endpoint) {
+        return given.contains(endpoint);
     }
 
     /**
@@ -62,12 +76,39 @@ final class ClusterChoice {
     /** Records a node's cluster and members, and revises the choice unless it is final. */
     void answered(Endpoint at, Welcome welcome) {
         answers.put(at, welcome);
-        if (!isFinal) {
-            Set<ByteString> clusters = clusters();
-            Set<ByteString> fitting = fitting(clusters);
-            Set<ByteString> best = fitting.size() == 1 ? fitting : clusters;
-            chosen = best.isEmpty() ? ByteString.EMPTY : best.iterator().next();
+        revise();
+    }
+
+    /** Drops the answer of an endpoint whose connection has ended. */
+    void forget(Endpoint at) {
+        answers.remove(at);
+        revise();
+    }
+
+    private void revise() {
+        if (isFinal) {
+            return;
         }
+        Set<ByteString> clusters = clusters();
+        Set<ByteString> fitting = fitting(clusters);
+        Set<ByteString> best = fitting.size() == 1 ? fitting : clusters;
+        if (!best.isEmpty()) {
+            chosen = best.iterator().next();
+        } else if (!follows) {
+            chosen = ByteString.EMPTY;
+        }
+    }
+
+    /** Returns the WELCOME from this endpoint, or null unless it is of the chosen cluster. */
+    @Nullable
+    Welcome own(Endpoint at) {
+        Welcome welcome = answers.get(at);
+        return welcome != null && welcome.getCluster().equals(chosen) ? welcome : null;
+    }
+
+    /** Returns whether a node of the chosen cluster has answered at a configured endpoint. */
+    boolean isAtEndpoints() {
+        return clustersAt(given).contains(chosen);
     }
 
     /** Returns the WELCOMEs from nodes of the chosen cluster. */
@@ -99,13 +140,7 @@ final class ClusterChoice {
 
     /** Returns whether nodes of several clusters have answered at the configured endpoints. */
     boolean isDivided() {
-        Set<ByteString> clusters = new LinkedHashSet<>();
-        for (Endpoint endpoint : given) {
-            clusters.add(
-                    answers.getOrDefault(endpoint, Welcome.getDefaultInstance()).getCluster());
-        }
-        clusters.remove(ByteString.EMPTY);
-        return clusters.size() > 1;
+        return clustersAt(given).size() > 1;
     }
 
     /** Returns whether the endpoint is configured, and has not answered yet. */
@@ -113,13 +148,28 @@ final class ClusterChoice {
         return given.contains(endpoint) && !answers.containsKey(endpoint);
     }
 
+    /**
+     * Returns the clusters to choose from. A client that follows may know addresses that a new one
+     * would not find, so these count only while no configured endpoint names a cluster.
+     */
     private Set<ByteString> clusters() {
+        Set<ByteString> all = clustersAt(answers.keySet());
+        if (!follows || all.isEmpty()) {
+            return all;
+        }
+        Set<ByteString> atEndpoints = clustersAt(given);
+        return atEndpoints.isEmpty()
+                ? Set.of(all.contains(chosen) ? chosen : all.iterator().next())
+                : atEndpoints;
+    }
+
+    private Set<ByteString> clustersAt(Set<Endpoint> endpoints) {
         Set<ByteString> clusters = new LinkedHashSet<>();
-        for (Welcome welcome : answers.values()) {
-            if (!welcome.getCluster().isEmpty()) {
+        answers.forEach((at, welcome) -> {
+            if (endpoints.contains(at) && !welcome.getCluster().isEmpty()) {
                 clusters.add(welcome.getCluster());
             }
-        }
+        });
         return clusters;
     }
 

@@ -209,6 +209,10 @@ public final class ClusterClient implements Closeable {
 
     private Outcome send(
             Request request, ByteString body, @Nullable String node, Duration timeout) {
+        if (engine.routes().follows() && RetryPolicy.of(request) != RetryPolicy.READ) {
+            throw new IllegalStateException(
+                    "a client that follows its endpoints cannot send " + request.getOpCase());
+        }
         long now = engine.nanoTime();
         RetryingRequest retrying = new RetryingRequest(
                 engine.routes(), RetryPolicy.of(request), node, now, timeout.toNanos());

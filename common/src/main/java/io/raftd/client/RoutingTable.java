@@ -52,6 +52,9 @@ final class RoutingTable {
     /** The clusters whose members or leader a configured endpoint has named without that doubt. */
     private final Set<ByteString> confirmed = new HashSet<>();
 
+    /** The peers that no node names any more. Only a table that follows has any. */
+    private final Set<Peer> former = new HashSet<>();
+
     private @Nullable Peer leader;
     private long clusterTimeMs;
 
@@ -213,7 +216,9 @@ final class RoutingTable {
     }
 
     Collection<Peer> peers() {
-        return peers.values();
+        return former.isEmpty()
+                ? peers.values()
+                : peers.values().stream().filter(peer -> !former.contains(peer)).toList();
     }
 
     Peer peer(Endpoint endpoint) {
@@ -345,11 +350,27 @@ final class RoutingTable {
             return false;
         }
         for (Peer peer : peers.values()) {
-            if (peer.state == LinkState.DIALING && choice.isUnexplained(peer.endpoint)) {
+            if (peer.state == LinkState.DIALING
+                    && choice.isUnexplained(peer.endpoint)
+                    && !(follows() && peer.failures > 0)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** See {@link ClusterMemory#following}. */
+    void follow() {
+        choice.follow();
+    }
+
+    boolean follows() {
+        return choice.follows();
+    }
+
+    /** Returns whether the configured endpoints lead to the chosen cluster beyond doubt. */
+    boolean isAtEndpoints() {
+        return choice.isAtEndpoints() && !choice.isAmbiguous();
     }
 
     /** See {@link ClusterMemory#strict}. */
@@ -437,14 +458,66 @@ final class RoutingTable {
         } else if (welcome.getMembersCount() > 0) {
             confirm(peer(from));
         }
-        ByteString former = choice.chosen();
+        ByteString before = choice.chosen();
         choice.answered(from, welcome);
-        if (!former.isEmpty() && !former.equals(choice.chosen())) {
-            leader = null;
-            clusterTimeMs = 0;
-            choice.own().forEach(this::learnMembers);
-        } else if (!choice.isForeign(welcome.getCluster())) {
+        if (!switchedFrom(before) && !choice.isForeign(welcome.getCluster())) {
             learnMembers(welcome);
+        }
+        if (follows()) {
+            dropFormerMembers();
+        }
+    }
+
+    /** If the choice is no longer this cluster, drops what belongs to it and returns true. */
+    private boolean switchedFrom(ByteString before) {
+        if (before.isEmpty() || before.equals(choice.chosen())) {
+            return false;
+        }
+        leader = null;
+        clusterTimeMs = 0;
+        choice.own().forEach(this::learnMembers);
+        return true;
+    }
+
+    /**
+     * Keeps the peers that a new client would find. If the endpoints do not lead to most of their
+     * members, they may have been removed, so what any node of the cluster names is kept too.
+     */
+    private void dropFormerMembers() {
+        if (choice.own().isEmpty()) {
+            return;
+        }
+        List<Peer> kept = new ArrayList<>(peers.values());
+        kept.removeIf(peer -> !choice.isGiven(peer.endpoint));
+        if (kept.stream().noneMatch(this::leadsToMostMembers)) {
+            choice.own().forEach(welcome -> addMembers(welcome, kept));
+        }
+        for (int i = 0; i < kept.size(); i++) {
+            addMembers(choice.own(kept.get(i).endpoint), kept);
+        }
+        former.addAll(peers.values());
+        kept.forEach(former::remove);
+    }
+
+    private boolean leadsToMostMembers(Peer peer) {
+        List<Peer> named = new ArrayList<>();
+        addMembers(choice.own(peer.endpoint), named);
+        return 2
+                        * named.stream()
+                                .filter(each -> choice.own(each.endpoint) != null)
+                                .count()
+                > named.size();
+    }
+
+    private void addMembers(@Nullable Welcome welcome, List<Peer> to) {
+        if (welcome == null) {
+            return;
+        }
+        for (MemberInfo member : ClusterChoice.members(welcome)) {
+            Peer peer = learn(member);
+            if (peer != null && !to.contains(peer)) {
+                to.add(peer);
+            }
         }
     }
 
@@ -464,14 +537,9 @@ final class RoutingTable {
 
     private void learnMembers(Welcome welcome) {
         clusterTimeMs = Math.max(clusterTimeMs, welcome.getClusterTimeMs());
-        List<Endpoint> reported = new ArrayList<>();
-        for (MemberInfo member : ClusterChoice.members(welcome)) {
-            Peer peer = learn(member);
-            if (peer != null) {
-                reported.add(peer.endpoint);
-            }
-        }
-        members = reported;
+        List<Peer> reported = new ArrayList<>();
+        addMembers(welcome, reported);
+        members = reported.stream().map(peer -> peer.endpoint).toList();
     }
 
     /** Returns the members' addresses as last reported. */
@@ -494,6 +562,12 @@ final class RoutingTable {
         peer.redialAt = now + backoff(peer.failures++);
         if (leader == peer) {
             leader = null;
+        }
+        if (follows()) {
+            ByteString before = choice.chosen();
+            choice.forget(to);
+            switchedFrom(before);
+            dropFormerMembers();
         }
     }
 

@@ -177,6 +177,67 @@ class ClusterChoiceTest {
         expectEnd(ErrorCode.MISMATCH);
     }
 
+    private static RoutingTable following(Endpoint given, ByteString required) {
+        return new ClusterMemory().following().newRoutingTable(List.of(given), required, 1);
+    }
+
+    private static List<Endpoint> asked(RoutingTable table) {
+        return table.peers().stream().map(peer -> peer.endpoint).toList();
+    }
+
+    @Test
+    void followerTakesTheClusterThatHasReplacedItsOwn() {
+        RoutingTable table = following(A, ByteString.EMPTY);
+        table.opened(A, welcome(REAL, "a", "a", "b"), now);
+        table.opened(B, welcome(REAL, "b", "a", "b"), now);
+        table.settle();
+        table.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
+        assertThat(table.cluster()).isEqualTo(REAL);
+        assertThat(asked(table)).containsExactly(A, B);
+        table.opened(A, welcome(OTHER, "a", "a", "c"), now);
+        table.opened(C, welcome(OTHER, "c", "a", "c"), now);
+        assertThat(table.cluster()).isEqualTo(OTHER);
+        assertThat(table.ambiguity()).isNull();
+        assertThat(asked(table)).containsExactly(A, C);
+    }
+
+    @Test
+    void followerKeepsTheRequiredCluster() {
+        RoutingTable table = following(A, REAL);
+        table.settle();
+        table.opened(A, welcome(OTHER, "a", "a"), now);
+        assertThat(table.cluster()).isEqualTo(REAL);
+    }
+
+    @Test
+    void followerKeepsTheMembersThatARemovedEndpointDoesNotKnow() {
+        RoutingTable table = following(A, ByteString.EMPTY);
+        table.opened(A, welcome(REAL, "a", "a", "b"), now);
+        table.opened(B, welcome(REAL, "b", "b", "c"), now);
+        table.opened(C, welcome(REAL, "c", "c"), now);
+        table.failed(B, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
+        assertThat(asked(table)).contains(C);
+    }
+
+    @Test
+    void commandsGoToAnotherClusterOnlyIfTheViewHasFoundItAtTheEndpoints() {
+        ClusterMemory commands = ClusterMemory.strict();
+        ClusterMemory view = commands.steering();
+        RoutingTable table = view.newRoutingTable(List.of(A), ByteString.EMPTY, 1);
+        table.opened(A, welcome(REAL, "a", "a", "b"), now);
+        view.remember(table);
+        table.failed(A, ErrorCode.UNREACHABLE, Advice.of("connection refused"), now);
+        table.opened(B, welcome(OTHER, "b", "b"), now);
+        view.remember(table);
+        assertThat(commands.newRoutingTable(List.of(A), ByteString.EMPTY, 1).cluster())
+                .isEqualTo(REAL);
+        table.opened(A, welcome(OTHER, "a", "a", "b"), now);
+        view.remember(table);
+        RoutingTable next = commands.newRoutingTable(List.of(A), ByteString.EMPTY, 1);
+        assertThat(next.cluster()).isEqualTo(OTHER);
+        assertThat(next.isStrict()).isTrue();
+    }
+
     private void open(Endpoint endpoint, ByteString cluster, String node, String... members) {
         routes.opened(endpoint, welcome(cluster, node, members), now);
     }

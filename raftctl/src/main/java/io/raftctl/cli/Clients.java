@@ -63,6 +63,19 @@ public final class Clients {
         return watchedClient(reach(connection.target(), limit), connection.memory());
     }
 
+    /** Creates a client for a view that stays open. See {@link ClusterMemory#following}. */
+    public ClusterClient following(Duration fallback) {
+        return watchedClient(reach(fallback), connection.memory().following());
+    }
+
+    /**
+     * Creates a client for a view from which the user gives commands. See
+     * {@link ClusterMemory#steering}.
+     */
+    public ClusterClient steering(Duration fallback) {
+        return watchedClient(reach(fallback), connection.memory().steering());
+    }
+
     /** Creates a client that contacts these addresses instead of the user's endpoints. */
     public ClusterClient at(List<Endpoint> addresses) {
         return watchedClient(

@@ -80,7 +80,7 @@ public final class ConnectionOptions {
             tls.inherit(outer.tls);
             login.inherit(outer.login);
             memoryEndpoints = outer.endpoints;
-            memory = outer.memory;
+            memory = outer.memory();
         }
     }
 
@@ -220,10 +220,14 @@ public final class ConnectionOptions {
     }
 
     /** Returns what clients have learned about the cluster. */
-    public ClusterMemory memory() {
+    public synchronized ClusterMemory memory() {
         // If a command in the shell names its own endpoints, they may belong to a different
         // cluster. Such a command must not use the shared cache.
-        return Objects.equals(endpoints, memoryEndpoints) ? memory : ClusterMemory.strict();
+        if (!Objects.equals(endpoints, memoryEndpoints)) {
+            memory = ClusterMemory.strict();
+            memoryEndpoints = endpoints;
+        }
+        return memory;
     }
 
     /** Connects to the cluster of the node whose configuration {@code --config} has named. */

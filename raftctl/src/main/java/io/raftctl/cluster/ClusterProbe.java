@@ -72,6 +72,16 @@ public final class ClusterProbe implements Closeable {
         this.maxLag = maxLag;
     }
 
+    /** Creates a probe for a view that stays open, and so may outlast members or the cluster. */
+    public static ClusterProbe following(Globals globals, Duration timeout) {
+        return new ClusterProbe(globals.machine(), globals.clients().following(timeout), timeout);
+    }
+
+    /** Works like {@link #following}, and sends the user's next commands to the cluster shown. */
+    public static ClusterProbe steering(Globals globals, Duration timeout) {
+        return new ClusterProbe(globals.machine(), globals.clients().steering(timeout), timeout);
+    }
+
     public ClusterClient client() {
         return client;
     }

@@ -36,7 +36,7 @@ final class ClusterKeyReader implements KeyReader, Closeable {
     ClusterKeyReader(Globals globals, UiEventQueue answers) {
         this.answers = answers;
         root = prefixOf(globals.clients().reach(Globals.REQUEST_TIMEOUT));
-        client = globals.clients().create(Globals.REQUEST_TIMEOUT);
+        client = globals.clients().following(Globals.REQUEST_TIMEOUT);
     }
 
     /** A login replaces the rights of a certificate. */

@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Machine;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Poll;
@@ -40,13 +41,21 @@ final class DashboardProbe implements Closeable {
     private final ClusterProbe probe;
     private final StatusBoard board = new StatusBoard();
     private final Map<String, NodeFeed> feeds = new TreeMap<>();
-    private final ExecutorService threads = Background.threads("probe");
+    private final Machine machine;
+    private final ExecutorService threads;
+    private @Nullable UUID shownCluster;
     private @Nullable String logDenial;
     private boolean polled;
 
     DashboardProbe(Globals globals) {
+        this(globals, Background.threads("probe"));
+    }
+
+    DashboardProbe(Globals globals, ExecutorService threads) {
+        this.threads = threads;
+        machine = globals.machine();
         timeout = globals.timeout(TIMEOUT);
-        probe = new ClusterProbe(globals, timeout);
+        probe = ClusterProbe.steering(globals, timeout);
     }
 
     /** Polls within the time between two refreshes. Only the first poll waits for every node. */
@@ -88,10 +97,17 @@ final class DashboardProbe implements Closeable {
     }
 
     private Poll complete(StatusBoard.Reading reading, long deadline) throws InterruptedException {
-        long timeMs = System.currentTimeMillis();
+        long timeMs = machine.currentTimeMillis();
         List<Sighting> sightings = reading.sightings();
         UUID clusterId = probe.client().cluster();
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterView.LAG_BY_TIME);
+        if (view.clusterId() != null && !view.clusterId().equals(shownCluster)) {
+            // The screen starts afresh with another cluster, and so needs the journals again.
+            if (shownCluster != null) {
+                feeds.clear();
+            }
+            shownCluster = view.clusterId();
+        }
         for (NodeView node : view.nodes()) {
             if (node.isReachable()) {
                 feeds.computeIfAbsent(NodeState.key(node), unused -> new NodeFeed(probe, timeout))

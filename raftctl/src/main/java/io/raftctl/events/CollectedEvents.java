@@ -44,7 +44,8 @@ public record CollectedEvents(
 
     /** Reads the journals of all nodes that answer within the timeout. */
     public static CollectedEvents of(Globals globals, Duration timeout) {
-        try (RemoteJournals journals = new RemoteJournals(globals, timeout, timeout)) {
+        try (RemoteJournals journals =
+                new RemoteJournals(globals.clients().create(), timeout, timeout)) {
             Journals.Batch batch = journals.next();
             Map<String, List<String>> flaws = new TreeMap<>();
             for (Journals.Flaw flaw : batch.flaws()) {

@@ -63,7 +63,7 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                 "elections watch",
                 source,
                 event -> span.has(event.timeMs()) && event.kind().concernsElections());
-        try (RemoteJournals journals = JournalSourceOptions.running(globals())) {
+        try (RemoteJournals journals = JournalSourceOptions.following(globals())) {
             Journals.Batch first = source.first(
                     globals(), timeRange.hasBeginning() ? journals.next() : journals.skip());
             stream.begin(first, EventOrder.ordered(first.found()));
@@ -75,7 +75,7 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
     private void narrate(TimeRangeOptions.Span span) {
         ElectionNarrator narrator = new ElectionNarrator();
         ReorderBuffer buffer = new ReorderBuffer();
-        try (RemoteJournals journals = JournalSourceOptions.running(globals())) {
+        try (RemoteJournals journals = JournalSourceOptions.following(globals())) {
             Journals.Batch first = source.first(globals(), journals.next());
             List<ElectionNarrator.Passage> past =
                     narrator.next(EventOrder.ordered(first.found()), first::hasRead);

@@ -76,7 +76,8 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         TimeRangeOptions.Span span = timeRange.span(globals(), System.currentTimeMillis());
-        try (Journals journals = source.open(globals())) {
+        try (Journals journals =
+                follow ? JournalSourceOptions.following(globals()) : source.open(globals())) {
             Journals.Batch first = source.first(globals(), journals.next());
             List<NodeEvent> found = first.found();
             String id = nodeAmong(found);

@@ -19,6 +19,28 @@ final class JournalCursors {
     /** The sequence number of the last event read, by node id. */
     private final Map<String, Long> lastRead = new HashMap<>();
 
+    /** The time of the last event read or skipped, by node id. */
+    private final Map<String, Long> lastMs = new HashMap<>();
+
+    /** The times up to which events have been read before {@link #rewind}, by node id. */
+    private final Map<String, Long> knownUntilMs = new HashMap<>();
+
+    /**
+     * Starts again, because another cluster has taken over. Its nodes may have the same ids. A
+     * restored node has a new journal, but a recovered one has kept its events, so only their times
+     * tell which are new.
+     */
+    void rewind() {
+        lastRead.clear();
+        knownUntilMs.putAll(lastMs);
+    }
+
+    /** Moves the cursor to the end of this page's journal. */
+    void skip(EventsPage page) {
+        put(page.getNode(), page.getLastSeq());
+        lastMs.put(page.getNode(), System.currentTimeMillis());
+    }
+
     /** Returns true if the node has a cursor. */
     boolean has(String node) {
         return lastRead.containsKey(node);
@@ -48,7 +70,11 @@ final class JournalCursors {
         List<NodeEvent> found = new ArrayList<>();
         String node = page.getNode();
         for (JournalEvent event : page.getEventsList()) {
-            found.add(EventDecoder.toNodeEvent(event, event.getSeq()));
+            if (event.getTimeMs() > knownUntilMs.getOrDefault(node, Long.MIN_VALUE)) {
+                found.add(EventDecoder.toNodeEvent(event, event.getSeq()));
+                knownUntilMs.remove(node);
+                lastMs.put(node, event.getTimeMs());
+            }
             lastRead.put(node, event.getSeq());
         }
         if (page.getLastSeq() < lastRead.getOrDefault(node, 0L)) {

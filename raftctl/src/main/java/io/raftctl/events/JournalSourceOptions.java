@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.Syntax;
 import io.raftctl.events.CollectedEvents.Unread;
+import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 
@@ -42,11 +43,18 @@ final class JournalSourceOptions {
     }
 
     Journals open(Globals globals) {
-        return isStored() ? new StoredJournals(directories) : running(globals);
+        return isStored()
+                ? new StoredJournals(directories)
+                : running(globals, globals.clients().create());
     }
 
-    static RemoteJournals running(Globals globals) {
-        return new RemoteJournals(globals, TIMEOUT);
+    /** Opens the journals of running nodes, for a verb that stays open. */
+    static RemoteJournals following(Globals globals) {
+        return running(globals, globals.clients().following(Globals.REQUEST_TIMEOUT));
+    }
+
+    private static RemoteJournals running(Globals globals, ClusterClient client) {
+        return new RemoteJournals(client, globals.timeout(Globals.REQUEST_TIMEOUT), TIMEOUT);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cli.Globals;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.ClusterClient;
@@ -9,10 +8,11 @@ import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.EventsPage;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Reads event journals over the network, from the given endpoints and from all cluster members. */
 final class RemoteJournals implements Journals {
@@ -25,14 +25,14 @@ final class RemoteJournals implements Journals {
 
     private final JournalCursors cursors = new JournalCursors();
 
-    /** Creates a reader whose first poll uses the normal request timeout. */
-    RemoteJournals(Globals globals, Duration laterTimeout) {
-        this(globals, globals.timeout(Globals.REQUEST_TIMEOUT), laterTimeout);
-    }
+    private @Nullable UUID cluster;
 
-    /** Creates a reader with one timeout for the first poll and another for later polls. */
-    RemoteJournals(Globals globals, Duration first, Duration laterTimeout) {
-        this.client = globals.clients().create();
+    /**
+     * Creates a reader with one timeout for the first poll and another for later polls. It closes
+     * the client when it is closed.
+     */
+    RemoteJournals(ClusterClient client, Duration first, Duration laterTimeout) {
+        this.client = client;
         this.timeout = first;
         this.laterTimeout = laterTimeout;
     }
@@ -58,8 +58,7 @@ final class RemoteJournals implements Journals {
         List<Unread> unread = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
         List<String> read = new ArrayList<>();
-        for (NodeReply reply :
-                Failure.checkAdmitted(client.askAll(cursors.request(maxBytes), timeout))) {
+        for (NodeReply reply : askAll(maxBytes)) {
             Outcome outcome = reply.outcome();
             Endpoint from = reply.endpoint();
             String failure = outcome.ok() ? "" : outcome.message();
@@ -67,7 +66,7 @@ final class RemoteJournals implements Journals {
                 failure = takeAll(from, outcome.response().getEvents(), found, flaws);
             } else if (failure.isEmpty()) {
                 EventsPage page = outcome.response().getEvents();
-                cursors.put(page.getNode(), page.getLastSeq());
+                cursors.skip(page);
             }
             if (failure.isEmpty()) {
                 read.add(reply.node());
@@ -79,6 +78,17 @@ final class RemoteJournals implements Journals {
         // A node that has moved is also asked at its old address.
         unread.removeIf(journal -> read.contains(journal.node()));
         return new Batch(found, read, unread, flaws);
+    }
+
+    private List<NodeReply> askAll(int maxBytes) {
+        List<NodeReply> replies = client.askAll(cursors.request(maxBytes), timeout);
+        UUID found = client.cluster();
+        if (found != null && cluster != null && !found.equals(cluster)) {
+            cursors.rewind();
+            replies = client.askAll(cursors.request(maxBytes), timeout);
+        }
+        cluster = found == null ? cluster : found;
+        return Failure.checkAdmitted(replies);
     }
 
     /**

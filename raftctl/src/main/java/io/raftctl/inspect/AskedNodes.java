@@ -38,10 +38,13 @@ final class AskedNodes implements Closeable {
      *
      * @param named an id or an address, or null for all nodes
      * @param topic what is read, in the plural, such as "messages"
+     * @param staysOpen whether the verb will ask {@link #again}
      */
-    AskedNodes(Globals globals, @Nullable String named, String topic) {
+    AskedNodes(Globals globals, @Nullable String named, String topic, boolean staysOpen) {
         this.globals = globals;
-        this.probe = new ClusterProbe(globals);
+        this.probe = staysOpen
+                ? ClusterProbe.following(globals, globals.timeout(Globals.REQUEST_TIMEOUT))
+                : new ClusterProbe(globals);
         this.named = named;
         this.topic = topic;
     }

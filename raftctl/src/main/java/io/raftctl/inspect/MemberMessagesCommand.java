@@ -75,7 +75,7 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
                 timeRange.span(globals(), globals().machine().currentTimeMillis());
         MessageCursors cursors = new MessageCursors(level);
         Listing<NodeMessage> listing = globals().output().listing(JSON);
-        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "messages")) {
+        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "messages", follow)) {
             Map<String, Response> first = nodes.first(cursors.request());
             names = NameColumn.of(Stream.concat(first.keySet().stream(), nodes.missing().stream()));
             print(cursors.take(first), span, last, listing);

@@ -34,7 +34,7 @@ public final class MemberSettingsCommand extends Verb implements Callable<Intege
 
     @Override
     public Integer call() {
-        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "settings")) {
+        try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "settings", false)) {
             globals().output().print(SettingsDocument.of(nodes.first(REQUEST), nodes.missing()));
             return 0;
         }

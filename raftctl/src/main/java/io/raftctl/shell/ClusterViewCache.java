@@ -10,6 +10,7 @@ import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ final class ClusterViewCache implements Closeable {
     private long completed;
     private long completedAt;
     private @Nullable ClusterView view;
+
+    /** The last cluster that a probe has found. Only the background thread uses it. */
+    private @Nullable UUID cluster;
 
     /** Starts the background thread, which calls {@code changed} after each probe. */
     ClusterViewCache(Globals globals, Runnable changed) {
@@ -87,11 +91,12 @@ final class ClusterViewCache implements Closeable {
     }
 
     private void probeLoop() {
-        try (ClusterProbe probe = new ClusterProbe(globals, PROBE_TIMEOUT)) {
+        try (ClusterProbe probe = ClusterProbe.steering(globals, PROBE_TIMEOUT)) {
             long done = 0;
             while (true) {
                 long next = awaitRequest(done);
                 ClusterView latest = viewOrNoAnswer(probe);
+                announceOtherCluster(latest.clusterId());
                 publish(next, latest);
                 done = next;
                 changed.run();
@@ -100,6 +105,17 @@ final class ClusterViewCache implements Closeable {
             // Both exceptions mean that close() interrupted this thread.
             return;
         }
+    }
+
+    /** The user's next command goes to the cluster in the prompt, so a change must stand out. */
+    private void announceOtherCluster(@Nullable UUID found) {
+        if (found == null) {
+            return;
+        }
+        if (cluster != null && !cluster.equals(found)) {
+            globals.warn("the nodes now belong to cluster " + found + ", no longer to " + cluster);
+        }
+        cluster = found;
     }
 
     /**

@@ -171,7 +171,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     private ClusterClient client() {
         if (client == null) {
-            client = globals.clients().create(Globals.REQUEST_TIMEOUT);
+            client = globals.clients().following(Globals.REQUEST_TIMEOUT);
         }
         return client;
     }

@@ -1,6 +1,7 @@
 package io.raftctl.status;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.SharedOptions;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
@@ -52,7 +53,9 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
 
-        try (ClusterProbe probe = new ClusterProbe(globals())) {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe =
+                watch ? ClusterProbe.following(globals(), timeout) : new ClusterProbe(globals())) {
             if (watch) {
                 return watch(probe);
             }

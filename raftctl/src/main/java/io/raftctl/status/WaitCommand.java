@@ -88,7 +88,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 : Inquiry.STATUS.quick();
         Deadline deadline = globals().deadline(timeout);
         CatchUpWatch members = new CatchUpWatch(globals());
-        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+        try (ClusterProbe probe = ClusterProbe.following(globals(), timeout)) {
             while (true) {
                 Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
                 ClusterView view = probe.view(inquiry.within(pollTimeout));

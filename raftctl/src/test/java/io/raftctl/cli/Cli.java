@@ -92,6 +92,11 @@ public final class Cli {
         return new Globals(console, RUNNER);
     }
 
+    /** Returns default global options for the given console, on the runner's machine. */
+    public static Globals globals(Console console, CommandRunner runner) {
+        return new Globals(console, runner);
+    }
+
     private Console console(OutputStream out, OutputStream err) {
         return new Console(in.get(), out, new PrintStream(err, true, UTF_8), environment);
     }

@@ -41,6 +41,17 @@ final class ExportedDirectory implements Closeable {
         return files;
     }
 
+    /** Returns all files below a directory, by their relative paths. */
+    static SortedMap<String, byte[]> read(Path directory) throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.filter(Files::isRegularFile).toList()) {
+                files.put(directory.relativize(path).toString(), Files.readAllBytes(path));
+            }
+        }
+        return files;
+    }
+
     @Override
     public void close() throws IOException {
         try (Stream<Path> paths = Files.walk(root)) {

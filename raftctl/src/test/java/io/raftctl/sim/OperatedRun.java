@@ -37,7 +37,9 @@ final class OperatedRun {
     private final StoryCheck story;
     private final CauseCheck causes;
     private final HarmCheck harm;
+    private final DashboardCheck dashboard;
     private int troublesLeft = MAX_TROUBLES;
+    private long trace;
 
     /** The command in which the next change of configuration may bring a trouble. */
     private @Nullable Order endangered;
@@ -61,6 +63,7 @@ final class OperatedRun {
         story = new StoryCheck(truth, commands.raftctl());
         causes = new CauseCheck(truth, commands.raftctl());
         harm = HarmCheck.watch(truth);
+        dashboard = new DashboardCheck(truth, commands.raftctl(), random.fork("dashboard"));
         world.observe(this::strikeInChange);
     }
 
@@ -108,6 +111,7 @@ final class OperatedRun {
     Set<Troubles.Kind> run() {
         world.guarded(() -> {
             prepare();
+            dashboard.poll();
             for (int i = random.pick(List.of(0, 1, 1, 1, 2, 2, 3)); i > 0; i--) {
                 Troubles.Kind kind = kind();
                 strike(kind, victim(kind));
@@ -122,6 +126,7 @@ final class OperatedRun {
             }
             for (int i = 1 + random.below(2); i > 0; i--) {
                 harm.excusing(this::command);
+                dashboard.poll();
             }
             if (random.withProbability(0.5)) {
                 causes.check(null);
@@ -134,8 +139,13 @@ final class OperatedRun {
                 harm.excusing(this::command);
             }
             story.check();
+            dashboard.check();
+            if (mended) {
+                harm.excusing(dashboard::checkThroughPassingFaults);
+            }
+            trace = world.trace();
             if (!mended) {
-                new RecoveryCheck(truth, commands.raftctl()).check();
+                dashboard.checkAfter(new RecoveryCheck(truth, commands.raftctl()).check());
             }
         });
         return troubles.seen();
@@ -242,8 +252,11 @@ final class OperatedRun {
         world.events().run(world.events().now() + time);
     }
 
-    /** Returns {@link Simulator#trace}, which here includes all that raftctl has printed. */
+    /**
+     * Returns {@link Simulator#trace}, which here includes all that raftctl has printed. It ends
+     * before a recovery, which draws a random cluster id.
+     */
     long trace() {
-        return world.trace();
+        return trace;
     }
 }

@@ -15,14 +15,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real {@code recover} on copies of the surviving directories. It must accept what the
  * doctor has advised, found just one cluster, and keep all that it says it keeps.
  */
 record RecoveryCheck(Truth truth, Workstation raftctl) {
-    void check() {
+    /** The machine whose directory founds the new cluster, and the files in that directory. */
+    record Recovered(SimNode node, SortedMap<String, byte[]> files) {}
+
+    /** Returns null if there was nothing to recover from. */
+    @Nullable
+    Recovered check() {
         truth.world().nodes().forEach(SimNode::kill);
         List<SimNode> survivors = truth.world().nodes().stream()
                 .filter(node -> node.lastStatus() != null && !truth.troubles().isDestroyed(node))
@@ -32,13 +39,18 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                 .image()
                 .forEach((name, bytes) -> files.put(node.id() + "/" + name, bytes)));
         try (ExportedDirectory copies = new ExportedDirectory(files)) {
-            recover(survivors, Path.of(copies.path()));
+            Path intact = recover(survivors, Path.of(copies.path()));
+            return intact == null
+                    ? null
+                    : new Recovered(
+                            truth.world().node(intact.getFileName().toString()),
+                            ExportedDirectory.read(intact));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void recover(List<SimNode> survivors, Path root) throws IOException {
+    private @Nullable Path recover(List<SimNode> survivors, Path root) throws IOException {
         String file = root.resolve("plan").toString();
         List<String> words = new ArrayList<>(List.of("recover", "plan", "--plan", file));
         for (SimNode node : survivors) {
@@ -68,14 +80,15 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                         || plan.exit() == 0,
                 "Advice is refused: %s",
                 plan);
-        if (plan.exit() == 0) {
-            apply(
-                    plan,
-                    file,
-                    plan.json().get("mayHaveLost").getAsBoolean()
-                            ? applied
-                            : truth.world().invariants().committedIndex());
+        if (plan.exit() != 0) {
+            return null;
         }
+        return apply(
+                plan,
+                file,
+                plan.json().get("mayHaveLost").getAsBoolean()
+                        ? applied
+                        : truth.world().invariants().committedIndex());
     }
 
     /** A node whose log ends before its own addition has no address. Its way is a backup. */
@@ -98,7 +111,7 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
         });
     }
 
-    private void apply(Workstation.Result plan, String file, long promised) {
+    private Path apply(Workstation.Result plan, String file, long promised) {
         List<String> intact = new ArrayList<>();
         for (JsonObject survivor : plan.objects("survivors")) {
             String directory = Workstation.text(survivor, "dataDir");
@@ -120,5 +133,6 @@ record RecoveryCheck(Truth truth, Workstation raftctl) {
                 intact.size() == 1,
                 "Recovery does not leave just one directory that can start: %s",
                 intact);
+        return Path.of(intact.get(0));
     }
 }

@@ -164,6 +164,20 @@ final class Troubles {
         }
     }
 
+    /** Crashes, pauses or isolates a node, and returns what ends that. */
+    Runnable strikeForAWhile(SimNode node) {
+        Kind kind = random.pick(List.of(Kind.CRASH, Kind.PAUSE, Kind.ISOLATION));
+        strike(kind, node);
+        return () -> {
+            changed();
+            switch (kind) {
+                case CRASH -> node.startIfDown();
+                case PAUSE -> node.resume();
+                default -> mendLinks(List.of(node));
+            }
+        };
+    }
+
     /** Notes a fault, for which raftctl has its time of grace. */
     void changed() {
         changedAt = Math.max(changedAt, world.events().now());

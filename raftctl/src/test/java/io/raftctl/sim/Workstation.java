@@ -6,9 +6,11 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.Raftctl;
+import io.raftctl.cli.Cli;
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Machine;
+import io.raftctl.dashboard.OpenDashboard;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
@@ -21,6 +23,7 @@ import io.raftd.sim.Violation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.Serial;
 import java.io.UncheckedIOException;
@@ -30,7 +33,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -147,20 +149,7 @@ final class Workstation extends Machine {
     private Result execute(List<String> words, long patience, String directory) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Console console = new Console(
-                InputStream.nullInputStream(),
-                out,
-                new PrintStream(err, true, UTF_8),
-                Map.of(
-                        "RAFTCTL_NODE_FILES",
-                        "/dev/null",
-                        "RAFTCTL_OUTPUT",
-                        "json",
-                        "RAFTCTL_ENDPOINTS",
-                        Stream.concat(
-                                        world.nodes().stream().map(SimNode::address),
-                                        moreEndpoints.stream())
-                                .collect(Collectors.joining(","))));
+        Console console = console(out, err, endpoints());
         long startedAt = nanoTime();
         killAt = Math.min(killAt, startedAt + patience);
         int exit;
@@ -184,6 +173,31 @@ final class Workstation extends Machine {
                         ? new JsonObject()
                         : JsonParser.parseString(printed).getAsJsonObject(),
                 startedAt);
+    }
+
+    /** Returns the present addresses of all machines, which a command gets as its endpoints. */
+    List<String> endpoints() {
+        return Stream.concat(world.nodes().stream().map(SimNode::address), moreEndpoints.stream())
+                .toList();
+    }
+
+    OpenDashboard openDashboard(List<String> endpoints) {
+        OutputStream nowhere = OutputStream.nullOutputStream();
+        return new OpenDashboard(Cli.globals(console(nowhere, nowhere, endpoints), runner));
+    }
+
+    private static Console console(OutputStream out, OutputStream err, List<String> endpoints) {
+        return new Console(
+                InputStream.nullInputStream(),
+                out,
+                new PrintStream(err, true, UTF_8),
+                Map.of(
+                        "RAFTCTL_NODE_FILES",
+                        "/dev/null",
+                        "RAFTCTL_OUTPUT",
+                        "json",
+                        "RAFTCTL_ENDPOINTS",
+                        String.join(",", endpoints)));
     }
 
     private void pass(long until, BooleanSupplier done) {

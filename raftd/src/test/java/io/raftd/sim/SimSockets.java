@@ -187,7 +187,9 @@ final class SimSockets implements Dialer, PeerLinks.LinkEvents {
             if (sent instanceof Message message) {
                 Violation.unless(
                         called().world == world, "A copy takes part in the original: %s", message);
-                world.invariants().sent(message);
+                if (!world.isCopy()) {
+                    world.invariants().sent(message);
+                }
                 Packet<Message> packet = Packet.of(message);
                 var transmission = new SimNetwork.Transmission(
                         message,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param polled the cluster view from the latest poll, or null before the first poll
  * @param answered the cluster view from the last poll that got an answer, or null if no node has
  *     answered yet
+ * @param clusterId the last cluster that a poll has found, or null
  * @param nodes the nodes, sorted by id
  * @param events the latest events that the nodes reported, oldest first: up to {@link #EVENTS} that
  *     explain elections, and as many others
@@ -51,6 +53,7 @@ public record DashboardState(
         long answeredMs,
         @Nullable ClusterView polled,
         @Nullable ClusterView answered,
+        @Nullable UUID clusterId,
         List<NodeState> nodes,
         List<NodeEvent> events,
         ElectionHistory history,
@@ -73,6 +76,7 @@ public record DashboardState(
             0,
             null,
             0,
+            null,
             null,
             null,
             List.of(),
@@ -129,6 +133,7 @@ public record DashboardState(
                 answeredMs,
                 polled,
                 answered,
+                clusterId,
                 nodes,
                 events,
                 history,
@@ -140,8 +145,17 @@ public record DashboardState(
                 activities);
     }
 
-    /** Returns the state after a new poll. */
+    /** Returns whether the poll has found another cluster, as it does after a recovery. */
+    public boolean isReplacedIn(Poll poll) {
+        UUID found = poll.cluster().clusterId();
+        return clusterId != null && found != null && !found.equals(clusterId);
+    }
+
+    /** Returns the state after a new poll. Nothing is kept of a cluster that has been replaced. */
     public DashboardState with(Poll poll) {
+        if (isReplacedIn(poll)) {
+            return EMPTY.with(poll);
+        }
         ClusterView cluster = poll.cluster();
         List<NodeState> next = NodeState.next(nodes, cluster.nodes(), poll.timeMs()).stream()
                 .map(node -> poll.isLate(node.view())
@@ -163,6 +177,7 @@ public record DashboardState(
                                 .orElse(answeredMs),
                 cluster,
                 anyAnswer ? cluster : answered,
+                cluster.clusterId() == null ? clusterId : cluster.clusterId(),
                 next,
                 all,
                 hasNews ? ElectionHistory.read(all) : history,

@@ -114,6 +114,14 @@ public final class Dashboard {
                 press(pressed.key());
             }
         } else if (event instanceof UiEvent.Polled polled) {
+            if (latest.isReplacedIn(polled.poll())) {
+                // A change that was planned for one cluster must not be confirmed for another.
+                popup = null;
+                detailsItem = null;
+                paused = false;
+                message = "The nodes now belong to another cluster, "
+                        + polled.poll().cluster().clusterId();
+            }
             boolean opening = latest.events().isEmpty();
             update(latest.with(polled.poll()));
             zoom = opening && zoom == Zoom.MINUTE ? Zoom.atOpening(latest) : zoom;

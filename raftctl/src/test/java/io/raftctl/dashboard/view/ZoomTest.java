@@ -45,6 +45,7 @@ class ZoomTest {
                 NOW_MS,
                 null,
                 null,
+                null,
                 List.of(),
                 List.of(),
                 new ElectionHistory(List.of(), List.of(), List.of(outages), List.of()),
