@@ -35,6 +35,11 @@ public enum AlarmCode implements Named {
                 || this == DIRECTORY_LOST;
     }
 
+    /** Returns the code under which raftctl and the metrics report this alarm. */
+    public String findingCode() {
+        return this == NO_SPACE || this == UNKNOWN ? "ALARM" : name();
+    }
+
     @Override
     public String word() {
         return name();

@@ -9,9 +9,9 @@ import io.raftctl.diagnosis.MemberAdvice;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.TimedReply;
+import io.raftd.client.view.Availability;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
@@ -94,7 +94,7 @@ public final class ClusterProbe implements Closeable {
             case HEALTH -> TrialRead.after(view, this, limit);
             case LEADER -> {
                 Deadline deadline = Deadline.after(machine, limit);
-                while ((view.has(Reason.Code.NO_LEADER) || hasSilentLeader(view))
+                while ((view.availability() == Availability.NO_LEADER || hasSilentLeader(view))
                         && !deadline.isOver()) {
                     Deadline.after(machine, ELECTION_POLL).sleep();
                     view = poll(inquiry, limit);

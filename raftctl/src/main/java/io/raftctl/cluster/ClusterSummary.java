@@ -1,11 +1,11 @@
 package io.raftctl.cluster;
 
 import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.Verdict;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
-import io.raftd.client.view.Verdict;
 import io.raftd.text.Phrases;
 
 import java.util.ArrayList;

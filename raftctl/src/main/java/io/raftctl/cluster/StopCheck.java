@@ -1,7 +1,6 @@
 package io.raftctl.cluster;
 
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.Status;
@@ -26,7 +25,7 @@ public record StopCheck(ClusterView view, NodeView member) {
             return "the autopilot is about to make it a voter that the quorum needs";
         }
         if (left().isThere()) {
-            return view.health() == Health.UNAVAILABLE && !member.equals(view.leaderNode())
+            return view.isUnavailable() && !member.equals(view.leaderNode())
                     ? "writes fail already"
                     : null;
         }

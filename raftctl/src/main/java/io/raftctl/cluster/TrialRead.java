@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Rejection;
@@ -39,7 +37,7 @@ public record TrialRead(@Nullable String error, boolean isBusy) {
      * calls it itself, for the last of them.
      */
     public static ClusterView after(ClusterView view, ClusterProbe probe, Duration timeout) {
-        if (view.health() == Health.UNAVAILABLE || view.isLeaderBusy()) {
+        if (view.isUnavailable() || view.isLeaderBusy()) {
             return view;
         }
         Outcome outcome = probe.client().call(REQUEST, ByteString.EMPTY, timeout);
@@ -56,16 +54,6 @@ public record TrialRead(@Nullable String error, boolean isBusy) {
 
     /** Returns the view with a reason for a failed read, unless a large entry explains that. */
     public ClusterView addTo(ClusterView view) {
-        if (error == null || view.isLeaderBusy()) {
-            return view;
-        }
-        String leader = view.leader();
-        return view.with(
-                isBusy
-                        ? new Reason(Reason.Code.BUSY, leader, leader + " is busy: " + error)
-                        : new Reason(
-                                Reason.Code.NOT_SERVING,
-                                leader,
-                                "linearizable reads fail: " + error));
+        return error == null || view.isLeaderBusy() ? view : view.withFailedRead(error, isBusy);
     }
 }

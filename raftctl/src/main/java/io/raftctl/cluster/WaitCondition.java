@@ -86,7 +86,7 @@ public record WaitCondition(
      * ignored, because waiting cannot fix them.
      */
     private static boolean isHealthy(ClusterView view) {
-        return Assessment.of(view).problems().stream()
+        return Assessment.of(view).reasons().stream()
                 .allMatch(problem -> problem.code().isLasting());
     }
 

@@ -1,10 +1,10 @@
 package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Verdict;
 import io.raftd.text.Step;
+import io.raftd.text.Steps;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,24 +12,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health of a cluster as raftctl reports it: healthy, degraded or unavailable. It combines the
- * problems that the client library has found in the nodes' statuses with those that raftctl's own
- * checks ({@link Rules}) find in the same statuses. The rules can make a healthy cluster degraded,
- * but never unavailable.
- *
- * @param view the status of each node, and the problems that the client library has found, which it
- *     calls "reasons"
- * @param present what is wrong now
+ * The one verdict on a cluster. {@code status}, {@code health}, {@code wait}, {@code doctor} and
+ * the dashboard all show parts of it. The health is about now, and follows from the
+ * {@link #reasons}. Risks and recent trouble are {@link #warnings}, which leave the health alone.
  */
-public record Assessment(ClusterView view, Findings present) {
-    /**
-     * One problem that keeps the cluster from being healthy. Either the client library or one of
-     * raftctl's {@link Rules} has found it.
-     *
-     * @param node the id of the affected node, or null if the problem concerns several nodes or the
-     *     whole cluster
-     */
-    public record Problem(FindingCode code, @Nullable String node, String message) {}
+public final class Assessment {
+    private final ClusterView view;
+    private final ClusterCheck cluster;
+    private final List<Finding> reasons = new ArrayList<>();
+
+    private Assessment(ClusterView view, Audience audience) {
+        this.view = view;
+        cluster = new ClusterCheck(view, audience);
+        List<Answer> own = Answer.own(view);
+        Stream.ofNullable(cluster.outage()).forEach(reasons::add);
+        reasons.addAll(new MemberCheck(view, audience).all());
+        reasons.addAll(new AlarmCheck(view, audience).of(own));
+        reasons.addAll(cluster.ofData(own));
+        reasons.addAll(SettingFindings.timerConflicts(SettingFindings.members(view)));
+    }
 
     public static Assessment of(ClusterView view) {
         return of(view, false, node -> null);
@@ -43,88 +44,134 @@ public record Assessment(ClusterView view, Findings present) {
      */
     public static Assessment of(
             ClusterView view, boolean hasKeys, Function<NodeView, @Nullable Long> silentMs) {
-        return new Assessment(view, new Findings(view, hasKeys, silentMs));
+        return new Assessment(view, new Audience(false, hasKeys, silentMs));
     }
 
-    /** Returns the names of the rules behind {@link #advisories}. */
+    /** Judges a cluster in the longer wording of {@code doctor}. */
+    public static Assessment inDetail(ClusterView view) {
+        return new Assessment(view, new Audience(true, false, node -> null));
+    }
+
+    /** Returns the names of the rules that look for warnings and notes. */
     public static List<String> ruleNames() {
-        return Rules.ADVISORY.stream().map(Map.Entry::getKey).toList();
+        return Rule.ALL.stream().map(Map.Entry::getKey).toList();
+    }
+
+    public Health health() {
+        if (reasons.isEmpty()) {
+            return Health.HEALTHY;
+        }
+        return view.isUnavailable() ? Health.UNAVAILABLE : Health.DEGRADED;
+    }
+
+    public Verdict verdict() {
+        if (!view.isAnswered()) {
+            return Verdict.NO_ANSWER;
+        }
+        return has(FindingCode.DIVERGED) ? Verdict.DIVERGED : Verdict.valueOf(health().name());
+    }
+
+    /** Returns the findings that keep the cluster from being healthy. */
+    public List<Finding> reasons() {
+        return List.copyOf(reasons);
+    }
+
+    /** Returns the brief description of each reason. */
+    public List<String> reasonTexts() {
+        return reasons.stream().map(Finding::brief).toList();
+    }
+
+    public boolean has(FindingCode reason) {
+        return reasons.stream().anyMatch(finding -> finding.code() == reason);
+    }
+
+    /** Returns the codes of the reasons that concern the node with this id. */
+    List<FindingCode> reasonsOf(String node) {
+        return reasons.stream()
+                .filter(finding -> finding.nodes().contains(node))
+                .map(Finding::code)
+                .toList();
+    }
+
+    /** Returns all findings, ungrouped: what is wrong now, the warnings, and the notes. */
+    public List<Finding> findings() {
+        List<Finding> advisories = Rule.ALL.stream()
+                .flatMap(rule -> rule.getValue().examine(view).stream())
+                .toList();
+        // A rule that reports a problem too knows more about it.
+        return Stream.concat(
+                        present().stream().filter(finding -> !isAmong(finding, advisories)),
+                        advisories.stream())
+                .toList();
+    }
+
+    /** Returns the reasons, with what explains them and what follows from them. */
+    private List<Finding> present() {
+        if (!view.isAnswered()) {
+            return List.of(cluster.noAnswer());
+        }
+        if (reasons.isEmpty()) {
+            return List.of();
+        }
+        List<Finding> all = new ArrayList<>(reasons);
+        // LinkFindings can sum up several broken links in one finding.
+        all.removeIf(finding -> finding.code() == FindingCode.NO_CONNECTION);
+        all.addAll(LinkFindings.of(view, view.brokenLinks()));
+        // A member may be unreachable because it has moved, because it has lost its disk, or
+        // because a removed node runs at its address.
+        Stream.concat(AddressFindings.of(view).stream(), NonMemberFindings.of(view).stream())
+                .filter(finding ->
+                        FindingCode.UNREACHABLE.definition.causes.contains(finding.code()))
+                .filter(finding -> !reasonsOf(finding.nodes().get(0)).isEmpty())
+                .forEach(all::add);
+        Stream.ofNullable(cluster.noSpare()).forEach(all::add);
+        return all;
+    }
+
+    private static boolean isAmong(Finding finding, List<Finding> others) {
+        return others.stream()
+                .anyMatch(other ->
+                        other.code() == finding.code() && other.nodes().equals(finding.nodes()));
     }
 
     /** Returns what is wrong now, grouped by root cause, the worst group first. */
     public List<Cause> causes() {
-        return present.causes();
-    }
-
-    /** Returns the risks, the recent trouble and the notes. They do not change the health. */
-    public List<Finding> advisories() {
-        return Rules.advise(view);
-    }
-
-    /** Returns all findings, ungrouped. */
-    public List<Finding> findings() {
-        return Stream.concat(present.all().stream(), advisories().stream())
-                .distinct()
-                .toList();
+        return Causes.of(view, present());
     }
 
     /** Returns the warnings that {@link #causes} neither contains nor explains. */
     public List<Cause> warnings() {
-        List<Finding> now = present.all();
+        List<Finding> present = present();
         return Causes.of(view, findings()).stream()
                 .filter(cause -> cause.severity() != Severity.NOTE
-                        && cause.findings().stream().noneMatch(now::contains))
+                        && cause.findings().stream()
+                                .noneMatch(finding -> isAmong(finding, present)))
                 .toList();
     }
 
+    /** Returns the short lines that {@code raftctl health} prints. */
     public List<String> summary() {
-        return present.summary();
+        List<String> lines = new ArrayList<>();
+        for (Cause cause : causes()) {
+            lines.addAll(cause.summary());
+            // The message of this one does not imply its cure.
+            if (cause.root().code() == FindingCode.TIMERS_CONFLICT) {
+                lines.add("  " + Steps.firstLine(cause.steps()));
+            }
+        }
+        return lines;
     }
 
+    /** Returns a one-line description of each of the {@link #causes} that lies in this node. */
     public List<String> about(String node) {
-        return present.about(node);
-    }
-
-    public List<Step> notes() {
-        return present.notes();
-    }
-
-    public Health health() {
-        return view.health() == Health.HEALTHY && hasWarnings() ? Health.DEGRADED : view.health();
-    }
-
-    public Verdict verdict() {
-        return view.verdict() == Verdict.HEALTHY && hasWarnings()
-                ? Verdict.DEGRADED
-                : view.verdict();
-    }
-
-    /** Returns everything that keeps the cluster from being healthy. */
-    public List<Problem> problems() {
-        return Stream.concat(
-                        view.reasons().stream()
-                                .map(reason -> new Problem(
-                                        FindingCode.of(reason), reason.node(), reason.message())),
-                        ruleWarnings()
-                                .map(finding -> new Problem(
-                                        finding.code(), finding.soleNode(), finding.message())))
+        return causes().stream()
+                .filter(cause -> cause.nodes().contains(node))
+                .map(Cause::brief)
                 .toList();
     }
 
-    /**
-     * Returns whether one of raftctl's {@link Rules} has found a warning or an error that concerns
-     * the node with this id.
-     */
-    boolean warnsOf(String node) {
-        return ruleWarnings().anyMatch(finding -> finding.nodes().contains(node));
-    }
-
-    private boolean hasWarnings() {
-        return ruleWarnings().findAny().isPresent();
-    }
-
-    private Stream<Finding> ruleWarnings() {
-        return present.ofRules().stream()
-                .filter(finding -> finding.code().severity() != Severity.NOTE);
+    /** Returns remarks to print below the list of problems. */
+    public List<Step> notes() {
+        return cluster.notes();
     }
 }

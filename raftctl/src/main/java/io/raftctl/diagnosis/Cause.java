@@ -1,8 +1,8 @@
 package io.raftctl.diagnosis;
 
+import io.raftd.client.view.Availability;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.SystemErrors;
@@ -80,7 +80,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
 
     /** Returns a short form of the {@link #headline}. */
     public String brief() {
-        return capitalized(root(), forAllNodes(root().brief()));
+        return capitalized(root(), forAllNodes(root().line()));
     }
 
     /**
@@ -132,7 +132,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
         return Stream.concat(
                         findings.stream()
                                 .filter(finding -> finding.code() == root().code())
-                                .map(finding -> capitalized(finding, finding.brief())),
+                                .map(finding -> capitalized(finding, finding.line())),
                         outcomes().stream()
                                 .filter(outcome -> outcome.code().severity() == Severity.ERROR)
                                 .map(outcome -> capitalized(outcome, outcome.brief())))
@@ -181,7 +181,7 @@ public record Cause(ClusterView view, List<Finding> findings) {
      */
     private boolean mayHideAQuorum() {
         return root().code() == FindingCode.UNREACHABLE
-                && view.has(Reason.Code.NO_QUORUM)
+                && view.availability() == Availability.NO_QUORUM
                 && view.voters()
                                 .surplus(node -> nodes().contains(node.name())
                                         && !SystemErrors.isRefused(node.error()))

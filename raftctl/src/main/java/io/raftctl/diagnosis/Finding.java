@@ -1,5 +1,7 @@
 package io.raftctl.diagnosis;
 
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Quorum;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.Arrays;
@@ -7,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +70,23 @@ public record Finding(
         return of(code, List.of(node), message, next);
     }
 
+    /**
+     * Creates a finding with these steps. Its {@link #next} is the first command among them, or
+     * else one that waits for the node.
+     */
+    static Finding advised(
+            FindingCode code, @Nullable String node, String message, List<Step> steps) {
+        List<String> words = Steps.firstCommand(steps);
+        if (words.isEmpty()) {
+            words = List.of("wait", node == null ? "healthy" : "caught-up=" + node);
+        }
+        Step next =
+                words.get(0).equals("wait") ? Step.run(words, "--timeout", "10m") : Step.run(words);
+        return of(code, Stream.ofNullable(node).toList(), message, next).advising(steps);
+    }
+
     /** Returns the affected node if there is exactly one, or else null. */
-    @Nullable
-    String soleNode() {
+    public @Nullable String soleNode() {
         return nodes.size() == 1 ? nodes.get(0) : null;
     }
 
@@ -149,14 +166,20 @@ public record Finding(
         return worded(text, brief, mayCapitalize);
     }
 
-    /**
-     * Returns a copy whose {@link #brief} description consists of the code, the message and the
-     * first step of the advice. The warnings about TLS use this, because a monitoring system shows
-     * the operator only the brief description.
-     */
-    Finding withStepInBrief() {
-        return worded(
-                message, code + ": " + message + "; " + Steps.firstLine(steps), mayCapitalize);
+    /** Returns the line that {@code health} prints. */
+    String line() {
+        return code.definition.withStep
+                ? code + ": " + brief + "; " + Steps.firstLine(steps)
+                : brief;
+    }
+
+    /** Returns a copy whose evidence has the numbers of the view's quorum. */
+    Finding withQuorum(ClusterView view) {
+        Quorum quorum = Objects.requireNonNull(view.quorum());
+        return with("voters", quorum.voters())
+                .with("needed", quorum.needed())
+                .with("reachable", quorum.reachable())
+                .with("canLose", view.canLose());
     }
 
     private Finding worded(String full, String line, boolean capital) {

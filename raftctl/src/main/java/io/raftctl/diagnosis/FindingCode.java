@@ -7,10 +7,6 @@ import static io.raftctl.diagnosis.FindingDefinition.error;
 import static io.raftctl.diagnosis.FindingDefinition.note;
 import static io.raftctl.diagnosis.FindingDefinition.warning;
 
-import io.raftd.client.view.Reason;
-import io.raftd.client.view.Reason.Code;
-import java.util.Arrays;
-
 /**
  * The kinds of finding, that is, of the problems and notes that raftctl can report. Each constant
  * gives its severity, and says how it relates to other kinds. If one finding <i>explains</i>
@@ -18,17 +14,15 @@ import java.util.Arrays;
  *
  * <p>{@code as} sets the kind's role. A FAULT of a node, such as a dead disk, explains each SYMPTOM
  * of that node, such as lag. On a voter, both explain an OUTCOME for the whole cluster, such as a
- * lost quorum. {@code dueTo} names further kinds that explain this one. {@code from} is for
- * problems that the client library detects: it gives the library's code for the problem, and
- * optionally the method that builds the finding. {@code lasting} marks a problem that does not end
- * by itself.
+ * lost quorum. {@code dueTo} names further kinds that explain this one. {@code lasting} marks a
+ * problem that does not end by itself.
  *
  * <p>The order of the constants matters, because a finding can be explained only by a kind that is
  * listed earlier. Users' scripts depend on the names, so the names must never change.
  */
 public enum FindingCode {
     /** Two replicas have different contents at the same log index. */
-    DIVERGED(error().as(FAULT).from(Code.DIVERGED, ReasonFinding::diverged)),
+    DIVERGED(error().as(FAULT)),
     /** One term has two leaders, which violates Raft's safety. */
     TWO_LEADERS(error()),
     /**
@@ -36,50 +30,47 @@ public enum FindingCode {
      * report this as a finding. A command that asks once fails with an error instead.
      */
     NO_ANSWER(error()),
-    NOT_FORMED(error().from(Code.NOT_FORMED, ReasonFinding::notFormed)),
+    NOT_FORMED(error()),
 
-    DIRECTORY_LOST(error().as(FAULT).from(Code.DIRECTORY_LOST, ReasonFinding::lostData)),
+    DIRECTORY_LOST(error().as(FAULT)),
     /** A member has come back with an empty data directory, so it has lost its log and vote. */
     LOST_DISK(warning().as(FAULT)),
-    DAMAGED(warning().as(FAULT).from(Code.DAMAGED, ReasonFinding::damaged)),
+    DAMAGED(warning().as(FAULT)),
     /** A member's address differs from the one in the Raft configuration. */
     MOVED(warning().as(FAULT)),
     /** A node that was removed from the cluster still runs. */
     REMOVED_ANSWERS(warning()),
-    UNREACHABLE(warning()
-            .as(FAULT)
-            .from(Code.UNREACHABLE, ReasonFinding::unreachable)
-            .dueTo(LOST_DISK, MOVED, REMOVED_ANSWERS)),
+    UNREACHABLE(warning().as(FAULT).dueTo(LOST_DISK, MOVED, REMOVED_ANSWERS)),
     /** The network is partitioned: the members form groups that cannot reach each other. */
     NETWORK_SPLIT(warning().as(FAULT)),
     /** Several pairs of members cannot connect, but those failures do not partition the cluster. */
     BROKEN_LINKS(warning().as(FAULT)),
     /** A node has no connection to one of its peers. */
-    NO_CONNECTION(warning().as(FAULT).from(Code.NO_CONNECTION)),
+    NO_CONNECTION(warning().as(FAULT)),
     /**
      * A node reports that its disk is full, or it reports a problem whose name this release of
      * raftctl does not know.
      */
-    ALARM(error().as(FAULT).from(Code.ALARM)),
-    DISK_STALLED(error().as(FAULT).from(Code.DISK_STALLED)),
-    FILES_LOST(error().as(FAULT).from(Code.FILES_LOST, ReasonFinding::lostData)),
-    REBUILDING(warning().as(FAULT).from(Code.REBUILDING, ReasonFinding::rebuilding)),
-    LOW_DISK(warning().from(Code.LOW_DISK, ReasonFinding::lowDisk).lasting().dueTo(ALARM)),
+    ALARM(error().as(FAULT)),
+    DISK_STALLED(error().as(FAULT)),
+    FILES_LOST(error().as(FAULT)),
+    REBUILDING(warning().as(FAULT)),
+    LOW_DISK(warning().lasting().dueTo(ALARM)),
     SLOW_DISK(warning().as(FAULT).dueTo(DISK_STALLED)),
     /** A node's election timeout is too short for the heartbeats of another node. */
     TIMERS_CONFLICT(warning().lasting()),
 
     /** The leader does not hear from a member. */
-    CUT_OFF(warning().as(SYMPTOM).from(Code.CUT_OFF, ReasonFinding::cutOff)),
+    CUT_OFF(warning().as(SYMPTOM)),
     /** A lagging member makes no progress. */
-    STALLED(warning().as(SYMPTOM).from(Code.STALLED, ReasonFinding::stalled)),
+    STALLED(warning().as(SYMPTOM)),
     TRANSFER_STALLED(warning().as(SYMPTOM)),
     /**
      * A node takes seconds to apply one large entry, or the leader is too busy to answer a read in
      * time.
      */
-    BUSY(warning().as(SYMPTOM).from(Code.BUSY, ReasonFinding::busy)),
-    LAGGING(warning().as(SYMPTOM).from(Code.LAGGING, ReasonFinding::lagging)),
+    BUSY(warning().as(SYMPTOM)),
+    LAGGING(warning().as(SYMPTOM)),
     /** A node still acts as the leader of an older term. */
     OLD_LEADER(warning().as(SYMPTOM)),
     /** A member's term differs from the leader's. */
@@ -101,17 +92,17 @@ public enum FindingCode {
     NOT_COMPARED(note().as(SYMPTOM)),
     JOURNAL_UNREAD(note().as(SYMPTOM)),
 
-    NO_QUORUM(error().as(OUTCOME).from(Code.NO_QUORUM, ReasonFinding::noQuorum)),
-    NO_LEADER(error().as(OUTCOME).from(Code.NO_LEADER, ReasonFinding::noLeader)),
+    NO_QUORUM(error().as(OUTCOME)),
+    NO_LEADER(error().as(OUTCOME)),
     /**
      * The cluster refuses writes, because the disk is full or unusable on the leader or on too many
      * followers.
      */
-    WRITES_REFUSED(error().as(OUTCOME).from(Code.WRITES_REFUSED, ReasonFinding::writesRefused)),
+    WRITES_REFUSED(error().as(OUTCOME)),
     /** There is a leader, but too few voters store its entries. */
-    WRITES_STALLED(error().as(OUTCOME).from(Code.WRITES_STALLED, ReasonFinding::writesStalled)),
+    WRITES_STALLED(error().as(OUTCOME)),
     /** A leader exists but does not serve linearizable reads. */
-    NOT_SERVING(error().as(OUTCOME).from(Code.NOT_SERVING, ReasonFinding::notServing)),
+    NOT_SERVING(error().as(OUTCOME)),
     /** The cluster loses its quorum if one more voter fails. */
     NO_SPARE(warning().as(OUTCOME).dueTo(LOW_DISK)),
     /** A membership change is stuck in its joint configuration. */
@@ -122,7 +113,7 @@ public enum FindingCode {
      */
     TERM_RISES(warning().as(OUTCOME).dueTo(TIMERS_CONFLICT)),
 
-    KEEPS_FAILING(warning().from(Code.KEEPS_FAILING, ReasonFinding::keepsFailing)),
+    KEEPS_FAILING(warning()),
     /**
      * The autopilot, the leader's feature that adds and repairs members automatically, cannot go on
      * until an operator acts.
@@ -148,34 +139,30 @@ public enum FindingCode {
     CERTIFICATE_LACKS_ADDRESS(warning()),
     /** The cluster loses its quorum if one particular host fails. */
     HOST_HOLDS_QUORUM(warning()),
-    OTHER_CLUSTER(warning().from(Code.OTHER_CLUSTER, ReasonFinding::otherCluster)),
+    OTHER_CLUSTER(warning()),
     /** A node has this cluster's id but is not in the configuration. */
     NO_MEMBER(warning()),
     CLOCK_OFFSET(warning()),
-    BACKUP_OVERDUE(
-            warning().from(Code.BACKUP_OVERDUE, ReasonFinding::backupOverdue).lasting()),
-    CERTIFICATE_EXPIRES(warning().from(Code.CERTIFICATE_EXPIRES).lasting()),
-    CERTIFICATE_UNUSABLE(warning().from(Code.CERTIFICATE_UNUSABLE).lasting()),
-    ACCEPTS_PLAIN(warning().from(Code.ACCEPTS_PLAIN).lasting()),
-    ACCEPTS_ANONYMOUS(warning().from(Code.ACCEPTS_ANONYMOUS).lasting()),
-    CERTIFICATE_CONSTRAINT(warning().from(Code.CERTIFICATE_CONSTRAINT).lasting()),
-    RELOAD_FAILED(warning().from(Code.RELOAD_FAILED).lasting()),
-    RULE_MATCHES_NOTHING(warning().from(Code.RULE_MATCHES_NOTHING).lasting()),
-    SNAPSHOT_DAMAGED(warning()
-            .from(Code.SNAPSHOT_DAMAGED, ReasonFinding::snapshotDamaged)
-            .lasting()),
+    BACKUP_OVERDUE(warning().lasting()),
+    CERTIFICATE_EXPIRES(warning().withStep().lasting()),
+    CERTIFICATE_UNUSABLE(warning().withStep().lasting()),
+    ACCEPTS_PLAIN(warning().withStep().lasting()),
+    ACCEPTS_ANONYMOUS(warning().withStep().lasting()),
+    CERTIFICATE_CONSTRAINT(warning().withStep().lasting()),
+    RELOAD_FAILED(warning().withStep().lasting()),
+    RULE_MATCHES_NOTHING(warning().withStep().lasting()),
+    SNAPSHOT_DAMAGED(warning().lasting()),
     /**
      * The state machine's data is near the maximum size that the cluster allows, or a node has too
      * little memory, for example for a second copy of that data.
      */
-    STATE_SIZE(warning().from(Code.STATE_SIZE, ReasonFinding::stateSize).lasting()),
+    STATE_SIZE(warning().lasting()),
     /**
      * Clients use most of the connections that a node allows, or most of the memory that it sets
      * aside for requests or for watches (subscriptions to changes of keys).
      */
     POOL_NEARLY_FULL(warning()),
-    HISTORY_SHORT(
-            warning().from(Code.HISTORY_SHORT, ReasonFinding::historyShort).lasting()),
+    HISTORY_SHORT(warning().lasting()),
     /**
      * No node has enough disk space to keep old log entries for as long as the option
      * {@code --keep-log} asks.
@@ -241,17 +228,6 @@ public enum FindingCode {
 
     FindingCode(FindingDefinition definition) {
         this.definition = definition;
-    }
-
-    /**
-     * Returns the kind of finding for a reason, which is a problem that the client library has
-     * detected.
-     */
-    public static FindingCode of(Reason reason) {
-        return Arrays.stream(values())
-                .filter(kind -> kind.definition.reason == reason.code())
-                .findFirst()
-                .orElseThrow();
     }
 
     public Severity severity() {

@@ -1,9 +1,6 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.Reason;
 import java.util.List;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The properties of one kind of finding, such as its severity. A finding is a problem that raftctl
@@ -38,10 +35,9 @@ final class FindingDefinition {
 
     final Severity severity;
     Role role = Role.PLAIN;
-    Reason.@Nullable Code reason;
-    Function<ReasonFinding, Finding> fromReason = ReasonFinding::alarm;
     List<FindingCode> causes = List.of();
     boolean lasting;
+    boolean withStep;
 
     private FindingDefinition(Severity severity) {
         this.severity = severity;
@@ -65,23 +61,12 @@ final class FindingDefinition {
     }
 
     /**
-     * Declares that this kind of finding reports an alarm, a problem that a node states in its own
-     * status, such as a stalled disk. {@code code} is the client library's code for that alarm. The
-     * finding takes its wording and advice from the library.
+     * Puts the code and the first step into the one line of {@code health}. The warnings about TLS
+     * do that, because a monitoring system shows the operator only that line.
      */
-    FindingDefinition from(Reason.Code code) {
-        reason = code;
+    FindingDefinition withStep() {
+        withStep = true;
         return this;
-    }
-
-    /**
-     * Declares that this kind of finding reports a problem that the client library detects.
-     * {@code code} is the library's code for the problem, and {@code method} builds the finding
-     * from the library's report.
-     */
-    FindingDefinition from(Reason.Code code, Function<ReasonFinding, Finding> method) {
-        fromReason = method;
-        return from(code);
     }
 
     /**

@@ -69,7 +69,7 @@ public final class LinkFindings {
         return Finding.of(
                         FindingCode.NO_CONNECTION,
                         List.of(link.from().name(), link.to().name()),
-                        link.reason().message(),
+                        link.message(),
                         Step.run("-e", link.from().actualAddress(), "status", "-o", "wide"))
                 .advising(steps)
                 .explained(

@@ -4,7 +4,6 @@ import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.AutopilotTask;
 import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
@@ -53,7 +52,7 @@ public record MemberAdvice(ClusterView view) {
     /** Returns whether the leader would accept a change of members now, and could commit it. */
     boolean canChange() {
         return view.hasCommittedMembers()
-                && view.health() != Health.UNAVAILABLE
+                && !view.isUnavailable()
                 && view.voters().canCommit();
     }
 

@@ -2,7 +2,6 @@ package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
@@ -28,23 +27,6 @@ public final class MemberLookup {
     private static final int SHOWN_DISK = 8;
 
     private MemberLookup() {}
-
-    /**
-     * Returns the node that a health problem ({@code reason}) is about, or null if the problem
-     * names no known node. The problem gives only an id, and several nodes can have the same id. So
-     * this method picks an unreachable node for UNREACHABLE, and a reachable node for any other
-     * problem. For OTHER_CLUSTER, the node must also not be a member.
-     */
-    public static @Nullable NodeView subject(ClusterView view, Reason reason) {
-        boolean reachable = reason.code() != Reason.Code.UNREACHABLE;
-        boolean foreign = reason.code() == Reason.Code.OTHER_CLUSTER;
-        return view.nodes().stream()
-                .filter(node ->
-                        node.name().equals(reason.node()) && node.isReachable() == reachable)
-                .filter(node -> !foreign || node.membership() == NodeView.Membership.NONE)
-                .findFirst()
-                .orElse(null);
-    }
 
     /**
      * Returns the sorted ids of the voters that seem to be down: they do not answer raftctl, and no

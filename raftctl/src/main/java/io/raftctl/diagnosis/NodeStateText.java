@@ -7,11 +7,12 @@ import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.names.MemberState;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,16 +71,12 @@ public final class NodeStateText {
         if (!alarms.isEmpty()) {
             return alarms.get(0).state();
         }
-        if (has(view, node, Reason.Code.STALLED)) {
-            return "stalled";
-        }
-        if (has(view, node, Reason.Code.BUSY)) {
-            return "busy";
-        }
-        if (has(view, node, Reason.Code.LAGGING)) {
-            return "lagging";
-        }
-        return view.leader() == null ? "up, no leader" : "up";
+        List<FindingCode> reasons = Assessment.of(view).reasonsOf(node.name());
+        return Stream.of(FindingCode.STALLED, FindingCode.BUSY, FindingCode.LAGGING)
+                .filter(reasons::contains)
+                .map(code -> code.name().toLowerCase(Locale.ROOT))
+                .findFirst()
+                .orElse(view.leader() == null ? "up, no leader" : "up");
     }
 
     /**
@@ -101,10 +98,11 @@ public final class NodeStateText {
         if (!node.isReachable()) {
             return node.witness() == null ? Tone.BAD : Tone.WARNING;
         }
-        boolean problem = view.reasons().stream()
-                .anyMatch(reason -> node.name().equals(reason.node())
-                        && reason.code() != Reason.Code.UNREACHABLE);
-        return problem || Assessment.of(view).warnsOf(node.name()) ? Tone.WARNING : Tone.PLAIN;
+        // An unreachable node can have the same id.
+        return Assessment.of(view).reasonsOf(node.name()).stream()
+                        .anyMatch(code -> code != FindingCode.UNREACHABLE)
+                ? Tone.WARNING
+                : Tone.PLAIN;
     }
 
     /**
@@ -148,7 +146,7 @@ public final class NodeStateText {
     }
 
     private static String nonMember(ClusterView view, NodeView node, Status status) {
-        if (has(view, node, Reason.Code.OTHER_CLUSTER)) {
+        if (Assessment.of(view).reasonsOf(node.name()).contains(FindingCode.OTHER_CLUSTER)) {
             return "other cluster";
         }
         return MemberState.MEMBER.is(status.getState()) ? "not a member" : status.getState();
@@ -158,10 +156,5 @@ public final class NodeStateText {
         return NodeRole.LEADER.is(status.getRole())
                 && view.term() != null
                 && status.getTerm() < view.term();
-    }
-
-    private static boolean has(ClusterView view, NodeView node, Reason.Code code) {
-        return view.reasons().stream()
-                .anyMatch(reason -> reason.code() == code && node.name().equals(reason.node()));
     }
 }

@@ -38,9 +38,7 @@ public final class NonMemberFindings {
                 // If the cluster's id is known but no node has listed the members, every node looks
                 // like a non-member. Report none of them in that case.
                 .filter(answer -> view.clusterId() == null || !view.members().isEmpty())
-                // Skip nodes with damaged data if the cluster's id is unknown. In that case the
-                // client library already reports each of them as DAMAGED, and a finding here would
-                // repeat that.
+                // While the cluster's id is unknown, MemberCheck reports damaged nodes.
                 .filter(answer -> !answer.node().isDamaged() || view.clusterId() != null)
                 .map(answer -> finding(view, answer)
                         .with("address", answer.node().address())

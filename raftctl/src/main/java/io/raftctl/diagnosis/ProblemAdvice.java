@@ -1,9 +1,8 @@
 package io.raftctl.diagnosis;
 
-import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
@@ -42,7 +41,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
      * other founders of a new cluster, or to add the nodes to an existing cluster.
      */
     List<Step> form() {
-        if (view.has(Reason.Code.DAMAGED) || view.clusterId() != null) {
+        if (view.nodes().stream().anyMatch(NodeView::isDamaged) || view.clusterId() != null) {
             return List.of(
                     Step.of("start the other members, or add their addresses with -e")
                             .thenRun("wait", "leader"),
@@ -202,7 +201,10 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
      */
     private @Nullable String successor() {
         return view.usableVoters().stream()
-                .filter(node -> NodeStateText.tone(view, node) == Tone.PLAIN
+                .filter(node -> node.status() != null
+                        && node.status().getAlarmsCount() == 0
+                        && node.status().getBusyMs() == 0
+                        && !DiskHeadroom.of(node.status()).isLow()
                         && view.voters().canLead(node))
                 .sorted(Comparator.comparing(NodeView::name))
                 .min(Comparator.comparingLong(node ->

@@ -8,13 +8,13 @@ import io.raftctl.diagnosis.Cause;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Severity;
+import io.raftctl.diagnosis.Verdict;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -41,15 +41,16 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
             everything(page);
             return;
         }
-        List<Finding> folded = minorSlowWrites();
+        // Of the causes of slow writes, only the commonest is worth acting on.
+        List<Finding> minor = diagnosis.findings().stream()
+                .filter(finding -> finding.code() == FindingCode.SLOW_WRITES)
+                .skip(1)
+                .toList();
         for (Cause cause : diagnosis.causes()) {
-            if (!folded.contains(cause.root())) {
+            if (!minor.contains(cause.root())) {
                 heading(page, cause.severity(), cause.root().code(), cause.message());
                 cause.codedMeaning().forEach(line -> page.line(INDENT + line));
                 advice(cause.steps()).forEach(line -> page.line(INDENT + line));
-                if (cause.root().code() == FindingCode.SLOW_WRITES && !folded.isEmpty()) {
-                    page.line(INDENT + "Less often: " + SlowWriteCheck.causes(folded) + ".");
-                }
             }
         }
     }
@@ -68,14 +69,6 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
             TextPage page, Severity severity, FindingCode code, String message) {
         page.line("");
         page.line(tone(severity), severity.name(), " " + code + ": " + message);
-    }
-
-    /** Returns the causes of slow writes after the commonest. Together they get one line. */
-    private List<Finding> minorSlowWrites() {
-        return diagnosis.findings().stream()
-                .filter(finding -> finding.code() == FindingCode.SLOW_WRITES)
-                .skip(1)
-                .toList();
     }
 
     private long answered() {

@@ -81,7 +81,7 @@ final class ReplicationCheck implements DoctorCheck {
 
     /**
      * Returns the time since the member last answered the leader, or null if the leader cannot
-     * reach the member. {@link HealthCheck} reports unreachable members.
+     * reach the member. {@code Assessment} reports unreachable members.
      */
     private static @Nullable Long contactMs(NodeView member) {
         Progress progress = member.progress();
@@ -126,7 +126,7 @@ final class ReplicationCheck implements DoctorCheck {
         String elapsed = Phrases.duration(facts.elapsedMs());
         if (transfer == null && before == null) {
             if (!facts.now().pace(member).equals(PeerStatus.Pace.getDefaultInstance())) {
-                // Whether it has stalled is known from more than two polls, and HealthCheck says
+                // Whether it has stalled is known from more than two polls, and the Assessment says
                 // so.
                 return null;
             }

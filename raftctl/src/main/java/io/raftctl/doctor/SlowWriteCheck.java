@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A check of {@code raftctl doctor} that summarizes the slow writes of the last ten minutes. Nodes
@@ -46,16 +45,6 @@ final class SlowWriteCheck implements DoctorCheck {
                 .sorted(Comparator.comparingLong(SlowWriteCheck::writes).reversed())
                 .map(events -> summary(facts, events))
                 .toList();
-    }
-
-    /** Names the causes of these findings, such as "fsync on n2 (12 writes)". */
-    static String causes(List<Finding> findings) {
-        return findings.stream()
-                .map(finding -> SlowWriteText.cause(
-                                String.valueOf(finding.evidence().get("step")),
-                                finding.nodes().get(0))
-                        + " (" + finding.evidence().get("writes") + " writes)")
-                .collect(Collectors.joining(", "));
     }
 
     private static String causingStep(NodeEvent event) {

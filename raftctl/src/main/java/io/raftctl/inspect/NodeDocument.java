@@ -4,7 +4,7 @@ import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.clients.NodeActivity;
 import io.raftctl.dashboard.view.Details;
 import io.raftctl.dashboard.view.NodeItem;
-import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
@@ -69,6 +69,7 @@ record NodeDocument(NodeItem item, SuggestedCommands commands) implements Docume
     }
 
     private List<String> problems() {
-        return new Findings(Objects.requireNonNull(item.dashboard().polled())).about(node().name());
+        return Assessment.of(Objects.requireNonNull(item.dashboard().polled()))
+                .about(node().name());
     }
 }

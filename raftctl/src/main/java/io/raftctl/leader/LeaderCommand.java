@@ -4,8 +4,8 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+import io.raftctl.diagnosis.Assessment;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 
@@ -37,7 +37,7 @@ public final class LeaderCommand extends VerbGroup {
     static String required(ClusterView view) {
         if (view.leader() == null) {
             throw new Failure(ErrorCode.NO_LEADER, "no leader")
-                    .withDetails(view.reasons().stream().map(Reason::message).toList())
+                    .withDetails(Assessment.of(view).reasonTexts())
                     .withNext(Step.run("doctor"));
         }
         return view.leader();

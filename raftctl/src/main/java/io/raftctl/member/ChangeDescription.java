@@ -1,6 +1,6 @@
 package io.raftctl.member;
 
-import io.raftctl.cluster.ZoneReport;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;

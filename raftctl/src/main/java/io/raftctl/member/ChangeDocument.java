@@ -1,6 +1,6 @@
 package io.raftctl.member;
 
-import io.raftctl.cluster.ZoneReport;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;

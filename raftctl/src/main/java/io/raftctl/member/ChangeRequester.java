@@ -4,12 +4,13 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
@@ -68,7 +69,9 @@ public final class ChangeRequester implements Closeable {
     /** Returns the view, or fails if no cluster has formed yet. */
     public static ClusterView requireFormed(ClusterView seen) {
         if (seen.clusterId() == null) {
-            throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message())
+            throw new Failure(
+                            ErrorCode.NO_QUORUM,
+                            Assessment.of(seen).reasonTexts().get(0))
                     .withNext(Step.run("doctor"));
         }
         return seen;
@@ -280,7 +283,7 @@ public final class ChangeRequester implements Closeable {
                         .toList());
         if (!plan.getUnchanged() && !during.canCommit()) {
             throw new Failure(ErrorCode.REFUSED, "this would stop all writes")
-                    .withDetails(latest.reasons().stream().map(Reason::message).toList())
+                    .withDetails(Assessment.of(latest).reasonTexts())
                     .withNext(Step.run("doctor"), Step.note("--force overrides this check"));
         }
         return (change.getDryRun() ? plan : call(probe.client(), change))
@@ -293,7 +296,7 @@ public final class ChangeRequester implements Closeable {
     /** Returns whether the reports show faults of which the leader may not know. */
     private boolean hasHiddenFaults() {
         return latest.leader() != null
-                && (latest.has(Reason.Code.NO_CONNECTION)
+                && (Assessment.of(latest).has(FindingCode.NO_CONNECTION)
                         || latest.members().stream()
                                 .map(latest::fitness)
                                 .anyMatch(

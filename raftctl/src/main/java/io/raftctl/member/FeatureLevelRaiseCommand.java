@@ -2,7 +2,7 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.FeatureLevelStatus;
+import io.raftctl.diagnosis.FeatureLevelStatus;
 import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MembersChanged;

@@ -6,13 +6,14 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.StopCheck;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.diagnosis.MemberLookup;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.Deed;
@@ -83,22 +84,21 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                     : Step.of("run this command on a machine that reaches every node");
             return new Failure(
                             ErrorCode.REFUSED, "cannot tell whether " + node.name() + " can stop")
-                    .withDetails(view.reasons().stream().map(Reason::message).toList())
+                    .withDetails(Assessment.of(view).reasonTexts())
                     .withNext(next);
         }
 
-        List<Reason> reasons = view.reasons().stream()
-                .filter(reason -> !node.name().equals(reason.node()))
+        List<Finding> reasons = Assessment.of(view).reasons().stream()
+                .filter(reason -> !reason.nodes().contains(node.name()))
                 .toList();
         return new Failure(ErrorCode.REFUSED, "do not stop " + node.name() + ": " + cause)
-                .withDetails(reasons.stream().map(Reason::message).toList())
+                .withDetails(reasons.stream().map(Finding::brief).toList())
                 .withNext(advice(view, reasons));
     }
 
-    private static Step advice(ClusterView view, List<Reason> reasons) {
-        for (Reason reason : reasons) {
-            NodeView node = MemberLookup.subject(view, reason);
-            if (node != null
+    private static Step advice(ClusterView view, List<Finding> reasons) {
+        for (NodeView node : view.members()) {
+            if (reasons.stream().anyMatch(reason -> reason.nodes().contains(node.name()))
                     && node.isVoter()
                     && !node.isReachable()
                     && !MemberLookup.hasLostDisk(view, node)

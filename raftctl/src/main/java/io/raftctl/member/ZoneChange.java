@@ -1,6 +1,6 @@
 package io.raftctl.member;
 
-import io.raftctl.cluster.ZoneReport;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftd.client.view.NodeView;
 import io.raftd.quorum.Voters;
 

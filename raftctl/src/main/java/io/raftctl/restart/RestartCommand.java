@@ -10,6 +10,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -222,7 +223,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             details.add("not finished: " + Phrases.and(names(left)));
         }
         details.add(ClusterSummary.of(now).line());
-        now.reasons().forEach(reason -> details.add(reason.message()));
+        details.addAll(Assessment.of(now).reasonTexts());
         ErrorCode code = interrupted
                 ? ErrorCode.INTERRUPTED
                 : run.hasChanged() ? ErrorCode.PARTLY_DONE : cause.code();

@@ -1,6 +1,8 @@
 package io.raftctl.restart;
 
 import io.raftctl.cluster.StopCheck;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -100,7 +102,7 @@ final class RestartPlan {
         if (view.leaderNode() == null) {
             return "there is no leader";
         }
-        if (view.isDiverged()) {
+        if (Assessment.of(view).has(FindingCode.DIVERGED)) {
             return "nodes have conflicting data";
         }
         if (view.joint()) {

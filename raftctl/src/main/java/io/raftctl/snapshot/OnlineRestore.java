@@ -15,6 +15,7 @@ import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.Store;
 import io.raftctl.cluster.WideTxn;
 import io.raftctl.cluster.WriteBatches;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.offline.Expiry;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
@@ -99,7 +100,9 @@ final class OnlineRestore {
             ClusterProbe probe, ClusterView view, RestoreSource source, @Nullable Long bump) {
         UUID cluster = view.clusterId();
         if (cluster == null) {
-            throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
+            throw new Failure(
+                            ErrorCode.NO_QUORUM,
+                            Assessment.of(view).reasonTexts().get(0))
                     .withNext(Step.run("doctor"));
         }
         Scan any = Scan.newBuilder().setLimit(1).build();

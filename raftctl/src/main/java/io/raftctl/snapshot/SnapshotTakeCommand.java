@@ -11,6 +11,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.output.Listing;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -68,7 +69,9 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
             List<NodeView> nodes =
                     all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, name));
             if (nodes.isEmpty()) {
-                throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
+                throw new Failure(
+                                ErrorCode.NO_QUORUM,
+                                Assessment.of(view).reasonTexts().get(0))
                         .withNext(Step.run("doctor"));
             }
             if (dryRun) {

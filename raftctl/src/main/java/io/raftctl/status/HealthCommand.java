@@ -9,8 +9,8 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.MaxLagOption;
-import io.raftctl.cluster.PlainPasswords;
 import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.PlainPasswords;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
@@ -24,7 +24,6 @@ import io.raftd.text.Steps;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 
 /**
  * {@code raftctl health}: reports whether the cluster is healthy, degraded or unavailable, both as
@@ -154,9 +153,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
             default -> "CRITICAL";
         };
         Assessment assessment = Assessment.of(view);
-        String reasons = assessment.problems().stream()
-                .map(Assessment.Problem::message)
-                .collect(Collectors.joining("; "));
+        String reasons = String.join("; ", assessment.reasonTexts());
         return "RAFTD " + state + " - " + StatusDocument.name(assessment.health())
                 + (reasons.isEmpty() ? "" : ": ") + reasons.replace('|', '/') + " | "
                 + performance(view);

@@ -2,16 +2,16 @@ package io.raftctl.status;
 
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
-import io.raftctl.cluster.FeatureLevelStatus;
 import io.raftctl.cluster.LastBackup;
-import io.raftctl.cluster.PlainPasswords;
-import io.raftctl.cluster.ZoneReport;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
-import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.FeatureLevelStatus;
+import io.raftctl.diagnosis.Health;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.diagnosis.MemberAdvice;
 import io.raftctl.diagnosis.NodeStateText;
+import io.raftctl.diagnosis.PlainPasswords;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -20,7 +20,6 @@ import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.Lease;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
@@ -75,13 +74,12 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                                 page.style().wide() || !JoinerView.standsIn(node.diskId(), view))
                         .sorted(Comparator.comparing(NodeView::name))
                         .toList());
-        Findings findings = new Findings(view);
-        if (page.style().headers()
-                && (view.health() != Health.HEALTHY || !findings.ofRules().isEmpty())) {
-            problems(page, findings);
-        }
         if (page.style().headers()) {
-            int warnings = Assessment.of(view).warnings().size();
+            Assessment assessment = Assessment.of(view);
+            if (assessment.health() != Health.HEALTHY) {
+                problems(page, assessment.causes());
+            }
+            int warnings = assessment.warnings().size();
             if (warnings > 0) {
                 page.line("");
                 page.line(
@@ -140,7 +138,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         if (!limits.isEmpty()) {
             page.line(limits);
         }
-        level.details(page, commands);
+        level.details(page, commands::address);
         PlainPasswords.notes(view).forEach(page::line);
         List<String> versions = new ArrayList<>();
         view.versions()
@@ -177,9 +175,9 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     }
 
     /** Lists the causes, each with one next step. Only a critical one gets more. */
-    private void problems(TextPage page, Findings findings) {
+    private void problems(TextPage page, List<Cause> causes) {
         page.line("");
-        for (Cause cause : findings.causes()) {
+        for (Cause cause : causes) {
             page.line(cause.brief());
             cause.meaning().forEach(line -> page.line("  " + line));
             if (page.style().wide()) {
@@ -249,10 +247,10 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         json.put("health", name(assessment.health()))
                 .array(
                         "reasons",
-                        assessment.problems(),
+                        assessment.reasons(),
                         (entry, reason) -> entry.put("code", name(reason.code()))
-                                .put("node", reason.node())
-                                .put("message", reason.message()));
+                                .put("node", reason.soleNode())
+                                .put("message", reason.brief()));
     }
 
     /** Writes the key {@code quorum}. */

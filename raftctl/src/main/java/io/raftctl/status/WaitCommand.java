@@ -10,8 +10,8 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.cluster.WaitCondition;
 import io.raftctl.diagnosis.Assessment;
+import io.raftd.client.view.Availability;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -120,7 +120,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
         List<String> details = new ArrayList<>();
         Step next = Step.run("doctor");
-        if (view.has(Reason.Code.NO_QUORUM)) {
+        if (view.availability() == Availability.NO_QUORUM) {
             message += ": " + view.quorum();
             Assessment.of(view).causes().forEach(cause -> details.add(cause.brief()));
         } else {

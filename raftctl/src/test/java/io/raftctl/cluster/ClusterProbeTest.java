@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.Machine;
+import io.raftctl.diagnosis.Assessment;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.Endpoint;
@@ -61,7 +62,7 @@ class ClusterProbeTest {
                                 Duration.ofSeconds(1))),
                         Duration.ofSeconds(30))) {
             cluster.node(number).ignore(1);
-            assertThat(probe.view(Inquiry.STATUS).reasons()).isEmpty();
+            assertThat(Assessment.of(probe.view(Inquiry.STATUS)).reasons()).isEmpty();
         }
     }
 
@@ -83,7 +84,7 @@ class ClusterProbeTest {
                             .setStatus(node.status()
                                     .setCommitIndex(commit.addAndGet(entriesPerAnswer)))));
             cluster.node(1).ignore(100);
-            assertThat(probe.view(Inquiry.STATUS).reasons().toString())
+            assertThat(Assessment.of(probe.view(Inquiry.STATUS)).reasons().toString())
                     .contains(
                             entriesPerAnswer == 0 ? "n1 is unreachable" : "n1 is up according to");
         }

@@ -8,10 +8,11 @@ import io.raftctl.cli.Cli;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.PerformanceSample;
 import io.raftctl.dashboard.model.Poll;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.Health;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.client.api.RaftdClient;
-import io.raftd.client.view.Health;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -77,7 +78,7 @@ class IncidentIT {
             others.forEach(id -> cluster.get(id).start());
             pollUntil(
                     probe,
-                    poll -> poll.cluster().health() == Health.HEALTHY
+                    poll -> Assessment.of(poll.cluster()).health() == Health.HEALTHY
                             && poll.sightings().stream()
                                     .allMatch(node ->
                                             requireNonNull(node.status()).getUptimeMs() > 3000));

@@ -7,7 +7,9 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
-import io.raftd.client.view.Reason;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.Request.OpCase;
@@ -70,7 +72,7 @@ class PollerTest {
             poller.start(queue);
             Poll whole = await(poll -> poll.readUs() != null);
             assertThat(whole.cluster().leader()).isEqualTo("n1");
-            assertThat(whole.cluster().reasons()).isEmpty();
+            assertThat(Assessment.of(whole.cluster()).reasons()).isEmpty();
             cluster.node(3).close();
             await(poll -> !poll.cluster().nodes().get(2).isReachable());
             cluster.node(1).close();
@@ -91,9 +93,9 @@ class PollerTest {
             poller.start(queue);
             Poll poll = await(each -> each.cluster().leader() != null);
             assertThat(poll.readUs()).isNull();
-            assertThat(poll.cluster().reasons())
-                    .extracting(Reason::code)
-                    .contains(Reason.Code.NOT_SERVING);
+            assertThat(Assessment.of(poll.cluster()).reasons())
+                    .extracting(Finding::code)
+                    .contains(FindingCode.NOT_SERVING);
         }
     }
 
@@ -104,9 +106,9 @@ class PollerTest {
                 (node, request, body) -> Answer.failed(ErrorCode.BUSY, "not applied in time"));
         try (Poller poller = poller()) {
             poller.start(queue);
-            Poll poll = await(each -> each.cluster().has(Reason.Code.BUSY));
-            assertThat(poll.cluster().reasons())
-                    .extracting(Reason::message)
+            Poll poll = await(each -> Assessment.of(each.cluster()).has(FindingCode.BUSY));
+            assertThat(Assessment.of(poll.cluster()).reasons())
+                    .extracting(Finding::brief)
                     .containsExactly("n1 is busy: not applied in time");
         }
     }

@@ -7,11 +7,12 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Failure;
 import io.raftctl.dashboard.model.Poll;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Health;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Put;
@@ -111,8 +112,8 @@ class SceneRecorderIT {
         scene(
                 "catching-up",
                 1,
-                view -> view.reasons().stream()
-                        .anyMatch(reason -> reason.code() == Reason.Code.LAGGING));
+                view -> Assessment.of(view).reasons().stream()
+                        .anyMatch(reason -> reason.code() == FindingCode.LAGGING));
         save("three");
     }
 
@@ -160,7 +161,7 @@ class SceneRecorderIT {
     }
 
     private static boolean isHealthy(ClusterView view) {
-        return view.health() == Health.HEALTHY;
+        return Assessment.of(view).health() == Health.HEALTHY;
     }
 
     private void scene(String name, int minPolls, Predicate<ClusterView> reached) {

@@ -84,7 +84,7 @@ class CausesTest {
     }
 
     private List<Cause> causes(int answering) {
-        return new Findings(view(answering)).causes();
+        return Assessment.of(view(answering)).causes();
     }
 
     private ClusterView view(int answering) {
@@ -258,8 +258,8 @@ class CausesTest {
     void rewordedFindingsFormTheSameCauses() {
         nodes.subList(0, 4).forEach(node -> node.setBusyMs(3000));
         ClusterView view = view(5);
-        Findings findings = new Findings(view);
-        List<Finding> reworded = findings.all().stream()
+        Assessment findings = Assessment.of(view);
+        List<Finding> reworded = findings.findings().stream()
                 .map(each -> new Finding(
                         each.code(),
                         each.nodes(),

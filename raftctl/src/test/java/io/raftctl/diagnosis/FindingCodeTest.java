@@ -14,11 +14,10 @@ import org.junit.jupiter.api.Test;
 class FindingCodeTest {
     /**
      * Checks that the tests of the packages {@code diagnosis} and {@code doctor} mention every kind
-     * of finding that raftctl detects itself. The kinds that the client library detects are exempt,
-     * because they are tested together with the monitoring alerts.
+     * of finding. Those that affect the health are tested together with the monitoring alerts.
      */
     @Test
-    void everyOtherFindingIsNamedByAUnitTest() throws IOException {
+    void everyFindingIsNamedByAUnitTest() throws IOException {
         Path root = Sources.ROOT.resolve("raftctl/src/test/java/io/raftctl");
         StringBuilder tests = new StringBuilder();
         for (String folder : List.of("diagnosis", "doctor")) {
@@ -28,10 +27,11 @@ class FindingCodeTest {
                 }
             }
         }
+        tests.append(Files.readString(root.resolve("monitoring/HealthAlertsTest.java")));
         assertThat(FindingCode.values())
-                .filteredOn(code -> code.definition.reason == null)
                 .allMatch(
-                        code -> Pattern.compile("FindingCode\\." + code + "\\b")
+                        code -> Pattern.compile(
+                                        "(FindingCode\\.|case [A-Z_,\\s]*)\\b" + code + "\\b")
                                 .matcher(tests)
                                 .find(),
                         "has a test that produces it");

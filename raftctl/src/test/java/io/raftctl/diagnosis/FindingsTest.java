@@ -7,13 +7,10 @@ import io.raftctl.cli.FakeNode;
 import io.raftctl.cli.FakeSettings;
 import io.raftctl.dashboard.RecordedStatus;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
-import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
-import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,7 +45,7 @@ class FindingsTest {
 
     @Test
     void doesNotAdviseStartingANodeThatStillAnswersTheLeader() {
-        assertThat(new Findings(view(n1, n2)).causes().get(0).meaning())
+        assertThat(Assessment.of(view(n1, n2)).causes().get(0).meaning())
                 .startsWith("It still answers the leader.");
     }
 
@@ -56,18 +53,20 @@ class FindingsTest {
     void nodeStillAnswersTheLeaderBetweenTwoLongHeartbeats() {
         FakeSettings.timers(n1, 3000, 10_000);
         n1.getPeersBuilderList().forEach(peer -> peer.setLastContactMs(2900));
-        assertThat(new Findings(view(n1, n2)).causes().get(0).meaning())
+        assertThat(Assessment.of(view(n1, n2)).causes().get(0).meaning())
                 .startsWith("It still answers the leader.");
     }
 
     @Test
     void dashboardMentionsALostDiskOnlyAfterAMinute() {
         ClusterView view = view(n1.clearPeers(), n2);
-        assertThat(Steps.labelled(
-                        new Findings(view, true, node -> 3_000L).causes().get(0).steps()))
+        assertThat(Steps.labelled(Assessment.of(view, true, node -> 3_000L)
+                        .causes()
+                        .get(0)
+                        .steps()))
                 .isNotEmpty()
                 .noneMatch(line -> line.contains("replace"));
-        assertThat(Steps.labelled(new Findings(view, true, node -> 60_000L)
+        assertThat(Steps.labelled(Assessment.of(view, true, node -> 60_000L)
                         .causes()
                         .get(0)
                         .steps()))
@@ -78,7 +77,8 @@ class FindingsTest {
     void advisesReplacingADeadVoterWithALearnerOnlyIfItDoesNotStart() {
         FakeNode n4 = cluster.start("n4");
         n1.clearPeers().addLearners(n4.info());
-        assertThat(new Findings(view(n1, n2, n4.status().setCluster(n1.getCluster()))).all())
+        assertThat(Assessment.of(view(n1, n2, n4.status().setCluster(n1.getCluster())))
+                        .findings())
                 .flatExtracting(finding -> Steps.labelled(finding.steps()))
                 .containsExactly(
                         "next: start raftd on that host, then: raftctl wait caught-up=n3",
@@ -90,36 +90,22 @@ class FindingsTest {
     void advisesTransferToAVoterWithEnoughDiskSpace() {
         ClusterView view = view(n1.setDiskFreeBytes(9 << 20), n2.setDiskFreeBytes(9 << 20), n3);
         assertThat(Steps.labelled(
-                        new Findings(view, true, node -> null).causes().get(0).steps()))
+                        Assessment.of(view, true, node -> null).causes().get(0).steps()))
                 .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");
     }
 
     @Test
-    void warningOfARuleDegradesAHealthyClusterAndIsShownEverywhere() {
-        ClusterView view = view(n1, n2, n3);
-        Finding slow = Finding.of(FindingCode.SLOW_DISK, "n2", "n2 is slow", Step.run("doctor"));
+    void warningsAndNotesOfRulesLeaveTheClusterHealthy() {
         Assessment assessment =
-                new Assessment(view, new Findings(view, List.of(slow), false, node -> null));
-        assertThat(assessment.verdict()).isEqualTo(Verdict.DEGRADED);
-        assertThat(assessment.health()).isEqualTo(Health.DEGRADED);
-        assertThat(assessment.problems())
-                .containsExactly(new Assessment.Problem(FindingCode.SLOW_DISK, "n2", "n2 is slow"));
-
-        Findings findings = new Findings(view, List.of(slow), false, node -> null);
-        assertThat(findings.summary()).containsExactly("n2 is slow", "  next: raftctl doctor");
-        assertThat(findings.inDetail(100)).containsExactly(slow);
-        assertThat(new Findings(view(n1, n2), List.of(slow), false, node -> null).all())
-                .contains(slow);
-    }
-
-    @Test
-    void noteOfARuleLeavesTheClusterHealthy() {
-        Finding note = Finding.of(FindingCode.STALE_JOIN, "n2", "n2 is odd", Step.run("doctor"));
-        ClusterView view = view(n1, n2, n3);
-        Assessment assessment =
-                new Assessment(view, new Findings(view, List.of(note), false, node -> null));
+                Assessment.of(view(n1, n2.addNeedsRestart("heartbeat"), n3.setFileSystem("tmpfs")));
         assertThat(assessment.verdict()).isEqualTo(Verdict.HEALTHY);
-        assertThat(assessment.problems()).isEmpty();
+        assertThat(assessment.summary()).isEmpty();
+        assertThat(assessment.findings())
+                .extracting(Finding::code)
+                .contains(FindingCode.RESTART_PENDING, FindingCode.RISKY_FILE_SYSTEM);
+        assertThat(assessment.warnings())
+                .extracting(Cause::message)
+                .containsExactly("n2 needs a restart for heartbeat");
     }
 
     @Test
@@ -136,7 +122,7 @@ class FindingsTest {
         List<Sighting> failed = List.of(
                 Sighting.of(n1.getAddress(), Advice.of("connection refused")),
                 Sighting.of(n2.getAddress(), Advice.of(error)));
-        Cause cause = new Findings(ClusterView.of(failed, ClusterView.LAG_BY_TIME))
+        Cause cause = Assessment.of(ClusterView.of(failed, ClusterView.LAG_BY_TIME))
                 .causes()
                 .get(0);
         assertThat(cause.root().code()).isEqualTo(FindingCode.NO_ANSWER);

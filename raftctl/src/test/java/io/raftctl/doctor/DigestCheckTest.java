@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import java.util.List;
@@ -26,7 +27,7 @@ class DigestCheckTest {
                                 "n1 000000000000feed",
                                 "n2 000000000000feed",
                                 "n3 0000000000000bad"));
-        assertThat(fixture.view().isDiverged()).isTrue();
+        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isTrue();
         assertThat(fixture.exit()).isEqualTo(9);
     }
 
@@ -40,7 +41,7 @@ class DigestCheckTest {
                 .at(1, "n1", status -> status.setDigestIndex(512).setStateDigest(2))
                 .at(0, "n2", status -> status.setDigestIndex(0))
                 .at(1, "n2", status -> status.setStateDigest(0xbad));
-        assertThat(fixture.view().isDiverged()).isFalse();
+        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isFalse();
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED, FindingCode.EVEN_VOTERS);
         fixture.at(1, "n2", status -> status.setStateDigest(0xfeed));
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
@@ -56,8 +57,8 @@ class DigestCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED);
         assertThat(fixture.finding(FindingCode.DIVERGED).nodes())
                 .containsExactlyInAnyOrder("n1", "n2", "n3");
-        assertThat(fixture.view().reasons()).hasSize(1);
-        assertThat(fixture.view().isDiverged()).isTrue();
+        assertThat(Assessment.of(fixture.view()).reasons()).hasSize(1);
+        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isTrue();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class DivergenceCheckTest {
         Finding finding = fixture.finding(FindingCode.DIVERGED);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.next()).hasToString("raftctl member replace n3 n3");
-        assertThat(fixture.view().isDiverged()).isTrue();
+        assertThat(Assessment.of(fixture.view()).has(FindingCode.DIVERGED)).isTrue();
         assertThat(fixture.exit()).isEqualTo(9);
     }
 

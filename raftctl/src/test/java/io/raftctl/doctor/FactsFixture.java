@@ -7,14 +7,14 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.dashboard.RecordedStatus;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.Verdict;
 import io.raftctl.events.CollectedEvents;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
-import io.raftd.client.view.Verdict;
 import io.raftd.protocol.OldestRelease;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
@@ -49,7 +49,7 @@ final class FactsFixture {
     private final List<NodeEvent> events = new ArrayList<>();
     private final List<CollectedEvents.Unread> unread = new ArrayList<>();
     private final Map<String, List<String>> flaws = new HashMap<>();
-    private @Nullable Reason extraReason;
+    private @Nullable String readError;
     private long maxLag = 10_000;
 
     FactsFixture(int voters) {
@@ -219,8 +219,8 @@ final class FactsFixture {
         return this;
     }
 
-    FactsFixture healthReason(Reason reason) {
-        extraReason = reason;
+    FactsFixture failedRead(String error) {
+        readError = error;
         return this;
     }
 
@@ -246,7 +246,7 @@ final class FactsFixture {
             boolean last = all.size() == polls.size() - 1;
             all.add(new TimedView(
                     1_000L * all.size(),
-                    last && extraReason != null ? view.with(extraReason) : view));
+                    last && readError != null ? view.withFailedRead(readError, false) : view));
         }
         List<ClockOffset> clocks = new ArrayList<>();
         offsets.forEach((id, offset) ->
@@ -290,7 +290,7 @@ final class FactsFixture {
     }
 
     Verdict verdict() {
-        return Diagnosis.of(facts()).view().verdict();
+        return Assessment.of(Diagnosis.of(facts()).view()).verdict();
     }
 
     /** Asserts that exactly one finding has the code, and returns that finding. */

@@ -4,19 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.diagnosis.Answer;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftctl.diagnosis.Findings;
 import io.raftctl.diagnosis.Severity;
+import io.raftctl.diagnosis.Verdict;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Reason;
-import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests how {@code raftctl doctor} turns the problems reported by {@code raftctl health} into
@@ -25,28 +22,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HealthCheckTest {
     @Test
     void healthyClusterHasNoFindings() {
-        assertThat(new FactsFixture().view().reasons()).isEmpty();
+        assertThat(Assessment.of(new FactsFixture().view()).reasons()).isEmpty();
         assertThat(new FactsFixture().findings()).isEmpty();
     }
 
-    /**
-     * Each problem that {@code health} reports (a {@link Reason}) becomes a finding whose code has
-     * the same name. {@code doctor} and {@code health} reach the same verdict.
-     */
-    @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"DIVERGED", "OTHER_CLUSTER", "NO_CONNECTION"})
-    void everyHealthReasonBecomesFinding(Reason.Code code) {
-        FactsFixture fixture = new FactsFixture().healthReason(new Reason(code, "n2", "it is so"));
-        Finding finding = fixture.finding(FindingCode.valueOf(code.name()));
-        assertThat(finding.nodes()).containsExactly("n2");
-        assertThat(finding.message())
-                .isEqualTo(
-                        code == Reason.Code.NO_QUORUM
-                                ? "writes and linearizable reads fail until 2 of 3 voters are up"
-                                : "it is so");
-        assertThat(fixture.verdict().name()).isEqualTo(fixture.view().health().name());
+    @Test
+    void failedReadMakesTheClusterUnavailable() {
+        FactsFixture fixture = new FactsFixture().failedRead("it is so");
+        assertThat(fixture.finding(FindingCode.NOT_SERVING).message())
+                .isEqualTo("linearizable reads fail: it is so");
+        assertThat(fixture.verdict()).isEqualTo(Verdict.UNAVAILABLE);
         assertThat(fixture.exit()).isEqualTo(5);
     }
 
@@ -190,7 +175,7 @@ class HealthCheckTest {
                             .getCoordinationBuilder()
                             .setRevision(77));
         }
-        assertThat(new Findings(cluster.facts().now()).all())
+        assertThat(Assessment.of(cluster.facts().now()).findings())
                 .filteredOn(problem -> problem.code().severity() == Severity.ERROR)
                 .hasSize(3)
                 .allSatisfy(problem -> assertThat(Steps.firstCommand(problem.steps()))
@@ -204,11 +189,10 @@ class HealthCheckTest {
             cluster.node(id, status -> status.addAlarms("FILES_LOST").setRepairStuck(true));
         }
         ClusterView view = cluster.facts().now();
-        assertThat(new Findings(view)
-                        .causes().stream()
-                                .flatMap(problem -> Steps.labelled(problem.steps()).stream())
-                                .toList()
-                                .toString())
+        assertThat(Assessment.of(view).causes().stream()
+                        .flatMap(problem -> Steps.labelled(problem.steps()).stream())
+                        .toList()
+                        .toString())
                 .containsSubsequence(
                         "snapshot save",
                         "remove that cause",

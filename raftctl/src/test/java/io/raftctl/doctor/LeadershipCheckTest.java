@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftd.client.view.Verdict;
+import io.raftctl.diagnosis.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

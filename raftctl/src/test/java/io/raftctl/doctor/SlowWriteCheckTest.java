@@ -53,8 +53,7 @@ class SlowWriteCheckTest {
         slow(2, "n1", "commit", 200, 3);
         slow(1, "n1", "reply", 200, 4);
 
-        assertThat(SlowWriteCheck.causes(fixture.findings()))
-                .isEqualTo("event loop of n1 (9 writes)");
+        assertThat(fixture.finding(FindingCode.SLOW_WRITES).evidence()).containsEntry("writes", 9L);
     }
 
     private void slow(long minutesAgo, String node, String step, long ms, long count) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftd.client.view.Verdict;
+import io.raftctl.diagnosis.Verdict;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Incident;
 import io.raftd.protocol.wire.Incident.Kind;

@@ -2,8 +2,8 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.cluster.ZoneReport;
 import io.raftctl.diagnosis.FindingCode;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,10 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.dashboard.RecordedStatus;
-import io.raftctl.diagnosis.Findings;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.diagnosis.Finding;
+import io.raftctl.diagnosis.FindingCode;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.RequestMeter;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that each reason of {@code raftctl health} makes a shipped alert fire. The same made-up
@@ -48,8 +49,11 @@ class HealthAlertsTest {
     /** A change to a healthy cluster, and the alert that it must cause. */
     private record Fault(String alert, Consumer<Nodes> change) {}
 
-    /** A new reason needs a case here. RaftdDegraded covers whatever a node sees in itself. */
-    private static List<Fault> faults(Reason.Code reason) {
+    /**
+     * A finding that affects the health needs a case here. RaftdDegraded covers whatever a node
+     * sees in itself.
+     */
+    private static List<Fault> faults(FindingCode reason) {
         return switch (reason) {
             case NOT_FORMED ->
                 List.of(
@@ -139,6 +143,7 @@ class HealthAlertsTest {
                         n -> n.up.forEach(node -> node.setBackupIntervalMs(1000)
                                 .setBackupTimeMs(1000)
                                 .setWallTimeMs(9000)));
+            default -> List.of();
         };
     }
 
@@ -150,8 +155,16 @@ class HealthAlertsTest {
         return one(alert, n -> n.follower.addAlarms(alarm));
     }
 
+    static Stream<FindingCode> reasons() {
+        return Stream.of(FindingCode.values()).filter(code -> !faults(code).isEmpty());
+    }
+
+    static Stream<FindingCode> reasonsInStatuses() {
+        return reasons().filter(code -> code != FindingCode.NOT_SERVING);
+    }
+
     static Set<String> expectedAlerts() {
-        return Stream.of(Reason.Code.values())
+        return Stream.of(FindingCode.values())
                 .flatMap(reason -> faults(reason).stream())
                 .map(Fault::alert)
                 .collect(toSet());
@@ -159,22 +172,24 @@ class HealthAlertsTest {
 
     /** No status shows NOT_SERVING. The command finds it by trying a read. */
     @ParameterizedTest
-    @EnumSource(names = "NOT_SERVING", mode = EnumSource.Mode.EXCLUDE)
-    void reasonGivesItsFinding(Reason.Code reason) {
+    @MethodSource("reasonsInStatuses")
+    void reasonGivesItsFinding(FindingCode reason) {
         for (Fault fault : faults(reason)) {
             Nodes nodes = new Nodes();
             fault.change.accept(nodes);
-            assertThat(nodes.view().reasons()).extracting(Reason::code).contains(reason);
-            assertThat(new Findings(nodes.view()).all())
+            assertThat(Assessment.of(nodes.view()).reasons())
+                    .extracting(Finding::code)
+                    .contains(reason);
+            assertThat(Assessment.of(nodes.view()).findings())
                     .extracting(finding -> finding.code().name())
                     .contains(nodes.up.isEmpty() ? "NO_ANSWER" : reason.name());
         }
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("reasons")
     @Tag("monitoring")
-    void reasonMakesAnAlertFire(Reason.Code reason) throws IOException {
+    void reasonMakesAnAlertFire(FindingCode reason) throws IOException {
         for (Fault fault : faults(reason)) {
             Nodes nodes = new Nodes();
             fault.change.accept(nodes);
@@ -186,7 +201,7 @@ class HealthAlertsTest {
     void healthyClusterIsSilent() throws IOException {
         Nodes nodes = new Nodes();
         nodes.follower.setDigestIndex(18_000).setStateDigest(5);
-        assertThat(nodes.view().reasons()).isEmpty();
+        assertThat(Assessment.of(nodes.view()).reasons()).isEmpty();
         // The free space comes from the machine that runs this test.
         check(nodes, "alertname!=\"RaftdDiskFillsUp\"", "[]");
     }

@@ -21,7 +21,7 @@ class ShellPromptTest {
                 id, "127.0.0.1:7001", null, NodeView.Membership.VOTER, Status.getDefaultInstance());
         ClusterView view = new ClusterView(
                 null,
-                List.of(),
+                ClusterView.Probes.NONE,
                 id,
                 1L,
                 1L,
@@ -31,7 +31,9 @@ class ShellPromptTest {
                 List.of(),
                 new Quorum(1, 1),
                 List.of(node),
-                List.of());
+                List.of(),
+                ClusterView.LAG_BY_TIME,
+                false);
         assertThat(ShellPrompt.of(view, false)).endsWith(" n1\\x1b[2J%%N\\x0a healthy> ");
     }
 

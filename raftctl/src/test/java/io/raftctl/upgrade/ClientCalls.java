@@ -1,15 +1,12 @@
 package io.raftctl.upgrade;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.ByteString;
+
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.LoadClient;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;
@@ -18,6 +15,7 @@ import io.raftd.protocol.wire.CompareAndSet;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.StatusQuery;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,15 +103,9 @@ public final class ClientCalls {
     private static void queryStatus(ClusterClient client) {
         print("status of one node", client.ask("n1", STATUS));
         print("status of nobody", client.ask("nobody", STATUS));
-        List<Sighting> all = new ArrayList<>();
         for (NodeReply reply : client.askAll(STATUS)) {
             print("status of " + NodeId.parse(String.valueOf(reply.node())), reply.outcome());
-            all.add(Sighting.answered(
-                    reply.endpoint().toString(), reply.outcome().response().getStatus(), 0));
         }
-        ClusterView view = ClusterView.of(all, 1000);
-        System.out.println("the cluster is " + view.health() + " and can lose "
-                + requireNonNull(view.quorum()).canLose());
     }
 
     private static void measure(ClientOptions options) {

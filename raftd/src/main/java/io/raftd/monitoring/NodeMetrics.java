@@ -1,9 +1,6 @@
 package io.raftd.monitoring;
 
-import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
-import io.raftd.client.view.Reason;
-import io.raftd.client.view.Sighting;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.protocol.ErrorCode;
@@ -13,27 +10,15 @@ import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
 
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Computes the Prometheus metrics whose names start with {@code raftd_} from a sample of a node's
  * state.
  */
 final class NodeMetrics {
-
-    /**
-     * The health problems that a node cannot detect by itself. Only a client that asks several
-     * nodes can detect them.
-     */
-    private static final Set<Reason.Code> CLIENT_REASONS = Set.of(
-            Reason.Code.NO_QUORUM,
-            Reason.Code.NOT_SERVING,
-            Reason.Code.CUT_OFF,
-            Reason.Code.OTHER_CLUSTER);
 
     private final NodeSample sample;
     private final Status status;
@@ -159,52 +144,13 @@ final class NodeMetrics {
     }
 
     private void alarms() {
-        Set<Reason.Code> found = reasons();
-        for (Reason.Code code : Reason.Code.values()) {
-            if (!CLIENT_REASONS.contains(code)) {
-                out.gauge(Metric.RAFTD_ALARM, found.contains(code) ? 1 : 0, "code", label(code));
-            }
-        }
+        AlarmGauges.of(status, sample.condition())
+                .forEach((code, raised) -> out.gauge(
+                        Metric.RAFTD_ALARM, raised ? 1 : 0, "code", code.toLowerCase(Locale.ROOT)));
         out.gauge(
                 Metric.RAFTD_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS,
                 status.getTls().getValidUntilMs() / 1000);
         out.gauge(Metric.RAFTD_BACKUP_TIMESTAMP_SECONDS, status.getBackupTimeMs() / 1000);
-    }
-
-    /**
-     * Returns the health problems that {@code raftctl health --local} would report. On a leader,
-     * the result also has the problems that the leader sees in its peers.
-     */
-    private Set<Reason.Code> reasons() {
-        Set<Reason.Code> found = EnumSet.noneOf(Reason.Code.class);
-        ClusterView.ofNode(
-                        Sighting.answered(status.getAddress(), status, 0), ClusterView.LAG_BY_TIME)
-                .reasons()
-                .forEach(reason -> found.add(reason.code()));
-        for (PeerStatus peer : status.getPeersList()) {
-            if (!peer.getRecentlyActive()) {
-                found.add(Reason.Code.UNREACHABLE);
-            } else if (peer.getPace().getStalledMs() > peer.getPace().getLimitMs()
-                    && !peer.hasTransfer()) {
-                found.add(Reason.Code.STALLED);
-            } else if (peer.getPace().getLagMs() > peer.getPace().getLimitMs() && isVoter(peer)) {
-                found.add(Reason.Code.LAGGING);
-            }
-        }
-        if (sample.condition().writesRefused()) {
-            found.add(Reason.Code.WRITES_REFUSED);
-        } else if (sample.condition().writesStalled()) {
-            found.add(Reason.Code.WRITES_STALLED);
-        }
-        if (status.getBrokenLinksCount() > 0) {
-            found.add(Reason.Code.NO_CONNECTION);
-        }
-        return found;
-    }
-
-    private boolean isVoter(PeerStatus peer) {
-        return status.getVotersList().stream()
-                .anyMatch(voter -> voter.getDisk().equals(peer.getDisk()));
     }
 
     private static String label(Enum<?> value) {

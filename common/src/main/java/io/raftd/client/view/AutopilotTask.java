@@ -5,7 +5,6 @@ import io.raftd.names.TaskState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +43,10 @@ public record AutopilotTask(
         return waitMs == 0 ? "" : " (" + Phrases.duration((waitMs + 999) / 1000 * 1000) + " left)";
     }
 
-    static Stream<Reason> alarms(Status node) {
+    /** Returns the repairs that a leader delays, because their node keeps losing its data. */
+    public static List<AutopilotTask> heldBack(Status node) {
         return of(node).stream()
                 .filter(task -> task.state == TaskState.HELD_BACK)
-                .map(task -> new Reason(
-                        Reason.Code.KEEPS_FAILING,
-                        task.node,
-                        task.node + " keeps losing its data: " + task.reason));
+                .toList();
     }
 }

@@ -2,8 +2,8 @@ package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a cluster's backup is overdue. Each node reports the time of the last backup that
@@ -11,14 +11,14 @@ import java.util.List;
  * newest backup that any node reports. A backup's age is computed from the clock of the reporting
  * node alone.
  */
-final class BackupAge {
+public final class BackupAge {
     private BackupAge() {}
 
     /**
-     * Returns a warning if the last backup is older than twice the backup interval. If the nodes
-     * have different intervals, the shortest interval counts.
+     * Returns a warning if the last backup is older than twice the backup interval, or else null.
+     * If the nodes have different intervals, the shortest interval counts.
      */
-    static List<Reason> reasons(List<Status> nodes) {
+    public static @Nullable String warning(List<Status> nodes) {
         long interval = Long.MAX_VALUE;
         long age = Long.MAX_VALUE;
         long awaited = 0;
@@ -35,14 +35,11 @@ final class BackupAge {
         }
         boolean none = age == Long.MAX_VALUE;
         if ((none ? awaited : age) / 2.0 <= (double) interval) {
-            return List.of();
+            return null;
         }
         String problem = none
                 ? "no backup was made in " + Phrases.duration(awaited)
                 : "the last good backup is " + Phrases.duration(age) + " old";
-        return List.of(new Reason(
-                Reason.Code.BACKUP_OVERDUE,
-                null,
-                problem + "; one is due every " + Phrases.duration(interval)));
+        return problem + "; one is due every " + Phrases.duration(interval);
     }
 }

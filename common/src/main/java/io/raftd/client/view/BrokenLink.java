@@ -42,10 +42,7 @@ public record BrokenLink(
         return from.equals(other.to) && to.equals(other.from);
     }
 
-    public Reason reason() {
-        return new Reason(
-                Reason.Code.NO_CONNECTION,
-                to.id(),
-                from.name() + " cannot connect to " + to.name() + ": " + cause);
+    public String message() {
+        return from.name() + " cannot connect to " + to.name() + ": " + cause;
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state and health of a cluster, derived from one status poll of its nodes.
+ * The state of a cluster, derived from one status poll of its nodes.
  *
  * @param leader the node that a quorum of voters reports as the leader, or null
  * @param term the leader's term. If there is no leader, this is the highest reported term. If no
@@ -30,10 +30,12 @@ import org.jspecify.annotations.Nullable;
  * @param quorum the number of voters and of reachable voters, or null if no configuration is known
  * @param nodes the members in configuration order, followed by other nodes that answered
  * @param removed the replicas removed from the cluster, oldest first
+ * @param maxLag the number of entries by which a voter may lag, or {@link #LAG_BY_TIME}
+ * @param alone whether this is the view of a single node, which ignores the other members
  */
 public record ClusterView(
         @Nullable UUID clusterId,
-        List<Reason> reasons,
+        Probes probes,
         @Nullable String leader,
         @Nullable Long term,
         @Nullable Long configIndex,
@@ -43,7 +45,9 @@ public record ClusterView(
         List<Alarm> alarms,
         @Nullable Quorum quorum,
         List<NodeView> nodes,
-        List<Removed> removed) {
+        List<Removed> removed,
+        long maxLag,
+        boolean alone) {
     /**
      * As a limit on the lag, this asks only that a voter keeps up in time. If the leader does not
      * measure that, the limit is {@link #DEFAULT_MAX_LAG} entries.
@@ -56,15 +60,23 @@ public record ClusterView(
     public record Removed(String id, String diskId) {}
 
     /** A problem that a node reports and that needs an operator's attention. */
-    public record Alarm(String code, String node) {
-        /** Returns whether the node has entries that conflict with a leader's entries. */
-        public boolean isDiverged() {
-            return AlarmCode.DIVERGED.is(code);
-        }
+    public record Alarm(String code, String node) {}
+
+    /**
+     * What other requests have shown that no status shows.
+     *
+     * @param readError why a linearizable read has failed, or null
+     * @param readBusy whether the leader only had no time for that read
+     * @param conflict how the data of the nodes conflicts, or null
+     */
+    public record Probes(
+            @Nullable String readError,
+            boolean readBusy,
+            @Nullable String conflict) {
+        public static final Probes NONE = new Probes(null, false, null);
     }
 
     public ClusterView {
-        reasons = List.copyOf(reasons);
         alarms = List.copyOf(alarms);
         nodes = List.copyOf(nodes);
         removed = List.copyOf(removed);
@@ -89,41 +101,19 @@ public record ClusterView(
         return new ClusterViewBuilder(cluster, sightings, maxLag).view();
     }
 
-    /**
-     * Builds a view from the status of a single node. The view's health depends on that node alone,
-     * for example on whether the node belongs to a cluster and knows a leader.
-     */
+    /** Builds a view from the status of a single node. */
     public static ClusterView ofNode(Sighting sighting, long maxLag) {
         return ClusterViewBuilder.alone(sighting, maxLag);
     }
 
-    public Health health() {
-        if (reasons.isEmpty()) {
-            return Health.HEALTHY;
-        }
-        return reasons.stream().anyMatch(reason -> reason.code().isFatal())
-                ? Health.UNAVAILABLE
-                : Health.DEGRADED;
+    public Availability availability() {
+        return Availability.of(this);
     }
 
-    /** Returns the one word that sums up this view. */
-    public Verdict verdict() {
-        if (!isAnswered()) {
-            return Verdict.NO_ANSWER;
-        }
-        if (isDiverged()) {
-            return Verdict.DIVERGED;
-        }
-        return switch (health()) {
-            case HEALTHY -> Verdict.HEALTHY;
-            case DEGRADED -> Verdict.DEGRADED;
-            case UNAVAILABLE -> Verdict.UNAVAILABLE;
-        };
-    }
-
-    /** Returns whether one of the reasons has this code. */
-    public boolean has(Reason.Code code) {
-        return reasons.stream().anyMatch(reason -> reason.code() == code);
+    /** Returns whether the statuses or a failed read show that requests fail. */
+    public boolean isUnavailable() {
+        return availability() != Availability.AVAILABLE
+                || probes.readError != null && !probes.readBusy;
     }
 
     /**
@@ -135,14 +125,15 @@ public record ClusterView(
                 .count();
     }
 
-    /** Returns a copy with one more reason why the cluster is unhealthy. */
-    public ClusterView with(Reason reason) {
-        List<Reason> more = new ArrayList<>(reasons);
-        more.add(reason);
-        return with(more, quorum);
+    public ClusterView withFailedRead(String error, boolean busy) {
+        return with(new Probes(error, busy, probes.conflict), quorum);
     }
 
-    ClusterView with(List<Reason> more, @Nullable Quorum counted) {
+    public ClusterView withConflict(String conflict) {
+        return with(new Probes(probes.readError, probes.readBusy, conflict), quorum);
+    }
+
+    ClusterView with(Probes more, @Nullable Quorum counted) {
         return new ClusterView(
                 clusterId,
                 more,
@@ -155,16 +146,14 @@ public record ClusterView(
                 alarms,
                 counted,
                 nodes,
-                removed);
+                removed,
+                maxLag,
+                alone);
     }
 
     /** Returns whether any node answered. */
     public boolean isAnswered() {
         return nodes.stream().anyMatch(NodeView::isReachable);
-    }
-
-    public boolean isDiverged() {
-        return has(Reason.Code.DIVERGED);
     }
 
     public List<NodeView> members() {
@@ -232,6 +221,58 @@ public record ClusterView(
         return node != null && node.isReachable() ? node : null;
     }
 
+    /**
+     * Returns whether the leader's disk has stalled, so that it cannot read what a follower lacks.
+     */
+    public boolean isLeaderStalled() {
+        NodeView node = leaderNode();
+        return node != null && fitness(node) == Fitness.DISK_STALLED;
+    }
+
+    /** Returns the members that refuse entries, because their disk is full or unusable. */
+    public List<NodeView> refusingMembers() {
+        return members().stream()
+                .filter(node -> switch (fitness(node)) {
+                    case FILES_LOST -> node.declinesEntries();
+                    case DISK_FULL ->
+                        alarms.contains(new Alarm(AlarmCode.NO_SPACE.word(), node.name()));
+                    default -> false;
+                })
+                .toList();
+    }
+
+    /**
+     * Returns the voters, of which those count that store entries now. Unlike {@link #voters}, that
+     * includes one that rewrites lost files, or that still has the space that its log has set
+     * aside.
+     */
+    public Voters<NodeView> storingVoters() {
+        Voters<NodeView> voters = voters();
+        List<NodeView> refusing = refusingMembers();
+        for (NodeView node : members()) {
+            Fitness fitness = fitness(node);
+            if ((fitness == Fitness.FILES_LOST || fitness == Fitness.DISK_FULL && node.isUp())
+                    && !refusing.contains(node)) {
+                voters = voters.with(node);
+            }
+        }
+        return voters;
+    }
+
+    /**
+     * Says how far a member lags if that exceeds {@link #maxLag} and it has no other fault, or
+     * null.
+     */
+    public @Nullable String lag(NodeView member) {
+        Replication replication = new Replication(this, maxLag);
+        return replication.fitness(member) == Fitness.LAGGING ? replication.lag(member) : null;
+    }
+
+    /** Returns {@link #maxLag} as a number of entries. */
+    public long maxLagEntries() {
+        return maxLag == LAG_BY_TIME ? DEFAULT_MAX_LAG : maxLag;
+    }
+
     /** Returns whether the leader takes seconds to apply an entry, so that requests wait. */
     public boolean isLeaderBusy() {
         NodeView node = leaderNode();
@@ -261,7 +302,7 @@ public record ClusterView(
      * Unlike {@link Quorum#canLose}, this counts only the {@link #usableVoters}, and their links.
      */
     public int canLose() {
-        return quorum == null || health() == Health.UNAVAILABLE ? 0 : voters().canLose();
+        return quorum == null || isUnavailable() ? 0 : voters().canLose();
     }
 
     /** Returns the voters that are {@link Fitness#FIT}. */

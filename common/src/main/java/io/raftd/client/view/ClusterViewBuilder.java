@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a {@link ClusterView} from the status that each node reported. It determines the leader
- * and the members, and adds the {@link Reasons} why the cluster is unhealthy.
+ * and the members.
  */
 final class ClusterViewBuilder {
     /** The identity of a member: its node id and the disk that holds its log. */
@@ -89,9 +89,9 @@ final class ClusterViewBuilder {
         Status status = Objects.requireNonNull(sighting.status(), "no answer");
         builder.addOthers();
         List<ClusterView.Alarm> alarms = builder.alarms();
-        ClusterView bare = new ClusterView(
+        return new ClusterView(
                 uuid(builder.cluster),
-                List.of(),
+                ClusterView.Probes.NONE,
                 emptyToNull(status.getLeader()),
                 status.getTerm(),
                 status.getConfigIndex(),
@@ -101,8 +101,9 @@ final class ClusterViewBuilder {
                 alarms,
                 null,
                 builder.nodes,
-                builder.removed());
-        return bare.with(new Reasons(bare, builder.own, maxLag).ofNode(status), null);
+                builder.removed(),
+                maxLag,
+                true);
     }
 
     private List<Status> statuses() {
@@ -224,7 +225,7 @@ final class ClusterViewBuilder {
         addOthers();
         ClusterView bare = new ClusterView(
                 uuid(cluster),
-                List.of(),
+                ClusterView.Probes.NONE,
                 claim == null ? null : claim.leader,
                 term(),
                 cluster.isEmpty() ? null : configuration.getConfigIndex(),
@@ -234,9 +235,10 @@ final class ClusterViewBuilder {
                 alarms(),
                 null,
                 nodes,
-                removed());
-        Quorum quorum = configuration.getVotersCount() == 0 ? null : quorum(bare);
-        return bare.with(new Reasons(bare, own, maxLag).ofCluster(quorum), quorum);
+                removed(),
+                maxLag,
+                false);
+        return configuration.getVotersCount() == 0 ? bare : bare.with(bare.probes(), quorum(bare));
     }
 
     private void addMembers(List<MemberInfo> members, Membership membership) {
@@ -419,15 +421,13 @@ final class ClusterViewBuilder {
         if (!status.getHint().isEmpty()) {
             return WireAdvice.hint(status);
         }
-        return isForeign(status) ? Advice.of(otherCluster(status)) : Advice.NONE;
+        return isForeign(status)
+                ? Advice.of("belongs to another cluster, " + text(status.getCluster()))
+                : Advice.NONE;
     }
 
     private boolean isForeign(Status status) {
         return !status.getCluster().isEmpty() && !status.getCluster().equals(cluster);
-    }
-
-    static String otherCluster(Status status) {
-        return "belongs to another cluster, " + text(status.getCluster());
     }
 
     /** During a change, counts the old or the new voters, whichever are worse off. */
@@ -443,9 +443,9 @@ final class ClusterViewBuilder {
         for (Status status : own) {
             status.getAlarmsList()
                     .forEach(code -> alarms.add(new ClusterView.Alarm(code, status.getNode())));
-            AutopilotTask.alarms(status)
-                    .forEach(alarm -> alarms.add(new ClusterView.Alarm(
-                            alarm.code().name(), String.valueOf(alarm.node()))));
+            AutopilotTask.heldBack(status)
+                    .forEach(task ->
+                            alarms.add(new ClusterView.Alarm("KEEPS_FAILING", task.node())));
         }
         return alarms;
     }

@@ -1,7 +1,6 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Phrases;
 
 /** The free space on a node's disk, and how much free space the node should have. */
 public record DiskHeadroom(long freeBytes, long neededBytes) {
@@ -13,13 +12,5 @@ public record DiskHeadroom(long freeBytes, long neededBytes) {
     /** Both figures are 0 until the node has measured its disk, so the result is false then. */
     public boolean isLow() {
         return freeBytes < neededBytes;
-    }
-
-    Reason reason(String node) {
-        return new Reason(
-                Reason.Code.LOW_DISK,
-                node,
-                node + " has " + Phrases.size(freeBytes) + " of disk left; it needs "
-                        + Phrases.size(neededBytes));
     }
 }

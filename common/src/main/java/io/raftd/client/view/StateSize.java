@@ -1,9 +1,7 @@
 package io.raftd.client.view;
 
-import io.raftd.client.view.Reason.Code;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,7 @@ public record StateSize(long bytes, long limit) {
      * Returns the largest size and the smallest limit that these nodes report. Returns null if no
      * node reports a limit.
      */
-    static @Nullable StateSize of(List<Status> nodes) {
+    public static @Nullable StateSize of(List<Status> nodes) {
         long bytes = 0;
         long limit = Long.MAX_VALUE;
         for (Status node : nodes) {
@@ -48,27 +46,13 @@ public record StateSize(long bytes, long limit) {
         return (long) (100.0 * bytes / limit);
     }
 
-    /** Returns warnings if the state is close to its limit or a node may run out of memory. */
-    static List<Reason> reasons(List<Status> nodes) {
-        List<Reason> reasons = new ArrayList<>();
-        StateSize size = of(nodes);
-        if (size != null && size.percent() >= WARNING_PERCENT) {
-            reasons.add(new Reason(
-                    Code.STATE_SIZE,
-                    null,
-                    "the state uses " + size + "; at 100%, writes that grow it fail"));
-        }
-        for (Status node : nodes) {
-            NodeAlarm.ofMemory(node).forEach(alarm -> reasons.add(alarm.reason()));
-            if (node.getStateLimit() > 0 && node.getStateSize() > node.getStateTwice()) {
-                reasons.add(new Reason(
-                        Code.STATE_SIZE,
-                        node.getNode(),
-                        "the heap of " + node.getNode()
-                                + " has no space for a second copy of the state"));
-            }
-        }
-        return reasons;
+    public boolean isNearLimit() {
+        return percent() >= WARNING_PERCENT;
+    }
+
+    /** Returns whether the node's heap has no space for a second copy of the state. */
+    public static boolean fitsOnlyOnce(Status node) {
+        return node.getStateLimit() > 0 && node.getStateSize() > node.getStateTwice();
     }
 
     /** Formats the size like {@code 31 of 38 MiB (81%)}. */

@@ -1,5 +1,5 @@
 /**
- * Derives the state and health of a cluster from one status poll of its nodes.
+ * Derives the state of a cluster from one status poll of its nodes. raftctl judges its health.
  * {@link io.raftd.client.view.ClusterView} is a pure function of their answers.
  */
 @NullMarked

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.wire.Status;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a backup counts as overdue. */
@@ -21,7 +22,7 @@ class BackupAgeTest {
     }
 
     private static List<String> problems(Status... nodes) {
-        return BackupAge.reasons(List.of(nodes)).stream().map(Reason::message).toList();
+        return Stream.ofNullable(BackupAge.warning(List.of(nodes))).toList();
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.Outage;
 import io.raftctl.lock.LockSurvey;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.names.EventType;
 import java.util.ArrayDeque;
@@ -220,7 +219,7 @@ public record DashboardState(
             return downtime.end().timeMs();
         }
         boolean lasts = polled != null
-                && polled.health() == Health.UNAVAILABLE
+                && polled.isUnavailable()
                 && downtime.equals(downtimes().get(downtimes().size() - 1));
         return lasts ? nowMs : downtime.timeMs();
     }

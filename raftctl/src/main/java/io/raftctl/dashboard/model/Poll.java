@@ -6,7 +6,6 @@ import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Activity;
 import java.util.HashMap;
@@ -120,10 +119,8 @@ public record Poll(
                         ? null
                         : committed.putIfAbsent(line.index(), line);
                 if (other != null && (other.term() != line.term() || other.crc() != line.crc())) {
-                    return view.with(new Reason(
-                            Reason.Code.DIVERGED,
-                            null,
-                            "the nodes committed different entries at index " + line.index()));
+                    return view.withConflict(
+                            "the nodes committed different entries at index " + line.index());
                 }
             }
         }

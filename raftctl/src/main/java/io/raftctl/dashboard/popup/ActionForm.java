@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.popup;
 
 import io.raftctl.dashboard.model.Action;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
-import io.raftctl.diagnosis.Findings;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -66,7 +66,7 @@ public abstract class ActionForm {
     /** Lists the problems that remain after the action, each with advice for the operator. */
     List<PopupLine> problems(ClusterView cluster) {
         List<PopupLine> lines = new ArrayList<>();
-        for (Cause problem : new Findings(cluster, true, node -> null).causes()) {
+        for (Cause problem : Assessment.of(cluster, true, node -> null).causes()) {
             String text = problem.brief().endsWith(".") ? problem.brief() : problem.brief() + ".";
             lines.add(problem.isCritical() ? PopupLine.bad(text) : PopupLine.warning(text));
             problem.meaning().forEach(line -> lines.add(PopupLine.detail(line)));

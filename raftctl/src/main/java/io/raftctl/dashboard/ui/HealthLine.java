@@ -9,8 +9,8 @@ import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.ShortText;
 import io.raftctl.output.Text;
+import io.raftd.client.view.Availability;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Reason;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +114,7 @@ final class HealthLine {
         if (known == null) {
             return "";
         }
-        boolean noQuorum = known.has(Reason.Code.NO_QUORUM);
+        boolean noQuorum = known.availability() == Availability.NO_QUORUM;
         return "last known: "
                 + (noQuorum ? "no quorum" : ClusterSummary.of(known).word());
     }

@@ -1,8 +1,8 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.clients.NodeActivity;
-import io.raftctl.cluster.ZoneReport;
 import io.raftctl.diagnosis.NodeStateText;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftctl.output.Text;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.DiskHeadroom;

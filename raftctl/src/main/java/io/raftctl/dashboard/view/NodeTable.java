@@ -1,13 +1,13 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.cluster.LastBackup;
-import io.raftctl.cluster.ZoneReport;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.Split;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;

@@ -1,6 +1,5 @@
 package io.raftctl.dashboard.view;
 
-import io.raftctl.cluster.ZoneReport;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Layout;
@@ -8,6 +7,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.JoinerView;
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftctl.events.timeline.HealedSplit;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;

@@ -6,8 +6,8 @@ import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Cause;
-import io.raftctl.diagnosis.Findings;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.text.Steps;
@@ -31,7 +31,7 @@ final class ProblemList {
     ProblemList(DashboardState state, boolean mayChange) {
         this.state = state;
         ClusterView view = Objects.requireNonNull(state.polled());
-        Findings findings = new Findings(view, mayChange, this::silentMs);
+        Assessment findings = Assessment.of(view, mayChange, this::silentMs);
         problems = findings.causes();
         List<String> advice =
                 problems.stream().flatMap(problem -> problem.meaning().stream()).toList();

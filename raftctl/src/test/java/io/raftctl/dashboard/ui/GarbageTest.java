@@ -22,7 +22,6 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Lease;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
-import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import java.util.ArrayList;
@@ -181,7 +180,7 @@ class GarbageTest {
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {
         return new ClusterView(
                 null,
-                List.of(new Reason(Reason.Code.NOT_SERVING, null, NASTY.repeat(30))),
+                new ClusterView.Probes(NASTY.repeat(30), false, null),
                 leader,
                 leader == null ? null : Long.MAX_VALUE,
                 null,
@@ -191,7 +190,9 @@ class GarbageTest {
                 List.of(),
                 leader == null ? null : new Quorum(0, 0),
                 nodes,
-                List.of());
+                List.of(),
+                ClusterView.LAG_BY_TIME,
+                false);
     }
 
     private static NodeView nameless(String address) {

@@ -1,17 +1,15 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.cluster.PlainPasswords;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
+import io.raftd.client.view.ClusterView;
 import io.raftd.text.Step;
 
 import java.util.List;
 
-/** A check of {@code raftctl doctor} that reports {@link PlainPasswords}. */
-final class PasswordCheck implements DoctorCheck {
+/** Reports {@link PlainPasswords}. */
+final class PasswordCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
-        if (!PlainPasswords.areUsed(facts.now())) {
+    public List<Finding> examine(ClusterView view) {
+        if (!PlainPasswords.areUsed(view)) {
             return List.of();
         }
         Step help = Step.run("tls", "--help");

@@ -1,8 +1,7 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftctl.output.Json;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
@@ -26,7 +25,7 @@ public record ZoneReport(Zones<NodeView> zones) {
     /** Describes the cluster as it is. One that is unavailable already can lose no zone. */
     public static ZoneReport of(ClusterView view) {
         Voters<NodeView> voters = view.voters();
-        if (view.health() == Health.UNAVAILABLE) {
+        if (view.isUnavailable()) {
             voters = new Voters<>(voters.current(), voters.old(), Set.of(), voters.reaches(), null);
         }
         return of(voters);

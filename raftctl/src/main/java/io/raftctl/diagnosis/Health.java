@@ -1,4 +1,4 @@
-package io.raftd.client.view;
+package io.raftctl.diagnosis;
 
 /** The overall health of a cluster. */
 public enum Health {

@@ -1,12 +1,17 @@
-package io.raftd.client.view;
+package io.raftctl.diagnosis;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Lease;
+import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
-import io.raftd.client.view.Reason.Code;
+import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
@@ -33,8 +38,8 @@ class ClusterViewTest {
     void aClusterWhoseMembersAllAnswerIsHealthy() {
         ClusterView view =
                 viewOf(leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
-        assertThat(view.health()).isEqualTo(Health.HEALTHY);
-        assertThat(view.reasons()).isEmpty();
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.HEALTHY);
+        assertThat(Assessment.of(view).reasons()).isEmpty();
         assertThat(view.clusterId()).isEqualTo(CLUSTER);
         assertThat(view.leader()).isEqualTo("n1");
         assertThat(view.term()).isEqualTo(3);
@@ -53,8 +58,8 @@ class ClusterViewTest {
         assertThat(progress(view, "n1")).isEqualTo(new Progress(50, 0, 0L, true));
         assertThat(progress(view, "n2")).isEqualTo(new Progress(48, 2, 7L, true));
         assertThat(progress(view, "n3")).isEqualTo(new Progress(20, 30, null, false));
-        assertThat(codes(view)).containsExactly(Code.CUT_OFF);
-        assertThat(view.health()).isEqualTo(Health.DEGRADED);
+        assertThat(codes(view)).containsExactly(FindingCode.CUT_OFF);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.DEGRADED);
     }
 
     @Test
@@ -65,8 +70,7 @@ class ClusterViewTest {
         leader.getLeaseBuilder().setDurationMs(1000).setMaxDriftPpm(10_000);
         ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), silent("n3"));
         assertThat(view.lease()).isEqualTo(new Lease(1000, 10_000));
-        assertThat(view.with(new Reason(Code.NOT_SERVING, null, "")).lease())
-                .isEqualTo(view.lease());
+        assertThat(view.withFailedRead("", false).lease()).isEqualTo(view.lease());
         assertThat(ClusterView.ofNode(answer(leader), MAX_LAG).lease()).isEqualTo(view.lease());
     }
 
@@ -86,8 +90,8 @@ class ClusterViewTest {
         Status.Builder n3 = status("n3", 3).setRole("follower").setLeader("n1");
         ClusterView view =
                 viewOf(leader("n1", 3), follower("n2", 3, "n1"), answer(n3.setState("rebuilding")));
-        assertThat(view.health()).isEqualTo(Health.DEGRADED);
-        assertThat(codes(view)).containsExactly(Code.REBUILDING);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.DEGRADED);
+        assertThat(codes(view)).containsExactly(FindingCode.REBUILDING);
         assertThat(view.canLose()).isZero();
         NodeView n2 = requireNonNull(view.member("n2"));
         assertThat(view.without(n2, MAX_LAG)).isEqualTo(new Quorum(3, 1));
@@ -100,8 +104,10 @@ class ClusterViewTest {
         ClusterView view = viewOf(leader("n1", 3), silent("n2"), silent("n3"));
         assertThat(view.leader()).isNull();
         assertThat(view.term()).isEqualTo(3);
-        assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
-        assertThat(codes(view)).containsExactly(Code.NO_QUORUM, Code.UNREACHABLE, Code.UNREACHABLE);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.UNAVAILABLE);
+        assertThat(codes(view))
+                .containsExactly(
+                        FindingCode.NO_QUORUM, FindingCode.UNREACHABLE, FindingCode.UNREACHABLE);
         assertThat(requireNonNull(view.quorum()).canLose()).isZero();
     }
 
@@ -126,8 +132,8 @@ class ClusterViewTest {
                 viewOf(answer(status("n1", 5)), answer(status("n2", 6)), answer(status("n3", 5)));
         assertThat(view.leader()).isNull();
         assertThat(view.term()).isEqualTo(6);
-        assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
-        assertThat(codes(view)).containsExactly(Code.NO_LEADER);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.UNAVAILABLE);
+        assertThat(codes(view)).containsExactly(FindingCode.NO_LEADER);
     }
 
     @Test
@@ -136,7 +142,7 @@ class ClusterViewTest {
         assertThat(view.leader()).isEqualTo("n1");
         assertThat(view.leaderNode()).isNull();
         assertThat(progress(view, "n2")).isNull();
-        assertThat(view.health()).isEqualTo(Health.DEGRADED);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.DEGRADED);
     }
 
     @Test
@@ -146,9 +152,10 @@ class ClusterViewTest {
         leader.addPeers(peer("n2", 100).setRecentlyActive(true).setLastContactMs(1));
         leader.addPeers(peer("n3", 99).setRecentlyActive(true).setLastContactMs(1));
         ClusterView view = viewOf(answer(leader), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
-        assertThat(view.reasons())
-                .containsExactly(new Reason(
-                        Code.LAGGING,
+        assertThat(Assessment.of(view).reasons())
+                .extracting(Finding::code, Finding::soleNode, Finding::brief)
+                .containsExactly(tuple(
+                        FindingCode.LAGGING,
                         "n3",
                         "n3 is 101 entries behind the leader; the limit is 100"));
     }
@@ -163,7 +170,7 @@ class ClusterViewTest {
         assertThat(lag(view, "n1")).isZero();
         assertThat(lag(view, "n2")).isNull();
         assertThat(lag(view, "n3")).isEqualTo(20);
-        assertThat(view.reasons()).isEmpty();
+        assertThat(Assessment.of(view).reasons()).isEmpty();
     }
 
     @Test
@@ -171,7 +178,7 @@ class ClusterViewTest {
         Status.Builder full = status("n2", 3).setLeader("n1").addAlarms("NO_SPACE");
         ClusterView view = viewOf(leader("n1", 3), answer(full), follower("n3", 3, "n1"));
         assertThat(view.alarms()).containsExactly(new ClusterView.Alarm("NO_SPACE", "n2"));
-        assertThat(codes(view)).containsExactly(Code.ALARM);
+        assertThat(codes(view)).containsExactly(FindingCode.ALARM);
     }
 
     @Test
@@ -179,10 +186,11 @@ class ClusterViewTest {
         Status.Builder second = status("n2", 3).setLeader("n1").addAlarms("NO_SPACE");
         Status.Builder third = status("n3", 3).setLeader("n1").addAlarms("NO_SPACE");
         ClusterView view = viewOf(leader("n1", 3), answer(second), answer(third));
-        assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
-        assertThat(view.reasons())
-                .contains(new Reason(
-                        Code.WRITES_REFUSED,
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.UNAVAILABLE);
+        assertThat(Assessment.of(view).reasons())
+                .extracting(Finding::code, Finding::soleNode, Finding::brief)
+                .contains(tuple(
+                        FindingCode.WRITES_REFUSED,
                         null,
                         "writes are refused: full or unusable disk on n2 and n3"));
     }
@@ -193,10 +201,10 @@ class ClusterViewTest {
                 status("n2", 3).setLeader("n1").addAlarms("FILES_LOST").setRepairStuck(true);
         Status.Builder third = status("n3", 3).setLeader("n1").addAlarms("FILES_LOST");
         assertThat(codes(viewOf(leader("n1", 3), answer(second), answer(third))))
-                .doesNotContain(Code.WRITES_REFUSED);
+                .doesNotContain(FindingCode.WRITES_REFUSED);
         third.setRepairStuck(true);
         assertThat(codes(viewOf(leader("n1", 3), answer(second), answer(third))))
-                .contains(Code.WRITES_REFUSED);
+                .contains(FindingCode.WRITES_REFUSED);
     }
 
     @Test
@@ -206,7 +214,7 @@ class ClusterViewTest {
                 answer(leader.addAlarms("NO_SPACE")),
                 follower("n2", 3, "n1"),
                 follower("n3", 3, "n1"));
-        assertThat(codes(view)).containsExactly(Code.WRITES_REFUSED, Code.ALARM);
+        assertThat(codes(view)).containsExactly(FindingCode.WRITES_REFUSED, FindingCode.ALARM);
     }
 
     @Test
@@ -215,8 +223,8 @@ class ClusterViewTest {
                 leader("n1", 3),
                 answer(status("n2", 3).setLeader("n1").setDigestIndex(40).setStateDigest(7)),
                 answer(status("n3", 3).setLeader("n1").setDigestIndex(40).setStateDigest(8)));
-        assertThat(view.isDiverged()).isTrue();
-        assertThat(view.health()).isEqualTo(Health.DEGRADED);
+        assertThat(Assessment.of(view).has(FindingCode.DIVERGED)).isTrue();
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.DEGRADED);
     }
 
     @Test
@@ -225,9 +233,9 @@ class ClusterViewTest {
                 answer(status("n1", 3).setDigestIndex(1).setStateDigest(1).setAppliedDigest(8)),
                 answer(status("n2", 3).setDigestIndex(1).setStateDigest(2).setAppliedDigest(7)),
                 answer(status("n3", 3).setAppliedDigest(7)));
-        assertThat(view.reasons())
-                .filteredOn(reason -> reason.code() == Code.DIVERGED)
-                .extracting(Reason::node)
+        assertThat(Assessment.of(view).reasons())
+                .filteredOn(reason -> reason.code() == FindingCode.DIVERGED)
+                .extracting(Finding::soleNode)
                 .containsExactly("n1");
     }
 
@@ -237,7 +245,7 @@ class ClusterViewTest {
                 leader("n1", 3),
                 answer(status("n2", 3).setLeader("n1").setDigestIndex(40).setStateDigest(7)),
                 answer(status("n3", 3).setLeader("n1").setDigestIndex(50).setStateDigest(8)));
-        assertThat(view.isDiverged()).isFalse();
+        assertThat(Assessment.of(view).has(FindingCode.DIVERGED)).isFalse();
     }
 
     @Test
@@ -265,8 +273,8 @@ class ClusterViewTest {
         ClusterView view = viewOf(
                 answer(foreign), leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
         assertThat(view.clusterId()).isEqualTo(CLUSTER);
-        assertThat(codes(view)).containsExactly(Code.OTHER_CLUSTER);
-        assertThat(view.health()).isEqualTo(Health.DEGRADED);
+        assertThat(codes(view)).containsExactly(FindingCode.OTHER_CLUSTER);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.DEGRADED);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 3));
         assertThat(view.nodes().get(3).error()).contains("another cluster", "" + OTHER_CLUSTER);
     }
@@ -279,7 +287,7 @@ class ClusterViewTest {
                 List.of(answer(foreign), leader("n1", 3), follower("n2", 3, "n1")),
                 MAX_LAG);
         assertThat(view.clusterId()).isEqualTo(OTHER_CLUSTER);
-        assertThat(codes(view)).contains(Code.OTHER_CLUSTER);
+        assertThat(codes(view)).contains(FindingCode.OTHER_CLUSTER);
     }
 
     @Test
@@ -297,7 +305,7 @@ class ClusterViewTest {
                 List.of(alone(), Sighting.of("127.0.0.1:7002", Advice.of("connection refused"))),
                 MAX_LAG);
         assertThat(view.nodes()).hasSize(1);
-        assertThat(view.health()).isEqualTo(Health.HEALTHY);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.HEALTHY);
         assertThat(requireNonNull(view.quorum()).canLose()).isZero();
     }
 
@@ -309,7 +317,7 @@ class ClusterViewTest {
         assertThat(view.quorum()).isNull();
         assertThat(view.term()).isNull();
         assertThat(view.configIndex()).isNull();
-        assertThat(view.health()).isEqualTo(Health.UNAVAILABLE);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.UNAVAILABLE);
         assertThat(view.nodes()).singleElement().satisfies(node -> {
             assertThat(node.id()).isNull();
             assertThat(node.name()).isEqualTo("a:1");
@@ -326,7 +334,7 @@ class ClusterViewTest {
                 .setState("forming");
         ClusterView view = ClusterView.of(
                 List.of(answer(forming), Sighting.of("n2:1", Advice.of("no"))), MAX_LAG);
-        assertThat(codes(view)).containsExactly(Code.NOT_FORMED);
+        assertThat(codes(view)).containsExactly(FindingCode.NOT_FORMED);
         assertThat(view.nodes()).extracting(NodeView::name).containsExactly("n1", "n2:1");
     }
 
@@ -337,8 +345,8 @@ class ClusterViewTest {
         ClusterView view = ClusterView.of(
                 List.of(answer(rebuilding), Sighting.of("n2:1", Advice.of("no"))), MAX_LAG);
         assertThat(view.quorum()).isNull();
-        assertThat(view.reasons())
-                .extracting(Reason::message)
+        assertThat(Assessment.of(view).reasons())
+                .extracting(Finding::brief)
                 .containsExactly("no reachable node has a log that names the members");
     }
 
@@ -355,7 +363,7 @@ class ClusterViewTest {
                 MAX_LAG);
         assertThat(view.quorum()).isEqualTo(new Quorum(3, 3));
         assertThat(requireNonNull(view.member("n4:1")).isLearner()).isTrue();
-        assertThat(codes(view)).containsExactly(Code.UNREACHABLE);
+        assertThat(codes(view)).containsExactly(FindingCode.UNREACHABLE);
     }
 
     /**
@@ -429,7 +437,7 @@ class ClusterViewTest {
                 follower("n2", 3, "n1"),
                 follower("n3", 3, "n1"),
                 answer(status("n4", 3).setRole("learner").setLeader("n1")));
-        assertThat(view.health()).isEqualTo(Health.HEALTHY);
+        assertThat(Assessment.of(view).health()).isEqualTo(Health.HEALTHY);
         assertThat(requireNonNull(view.member("n4")).transfer())
                 .isEqualTo(new NodeView.Transfer("snapshot", 5, 50, null));
         assertThat(requireNonNull(view.member("n2")).transfer()).isNull();
@@ -480,12 +488,13 @@ class ClusterViewTest {
 
     @Test
     void derivesSingleNodeHealthFromItsOwnStatus() {
-        assertThat(ofNode(status("n1", 3).setLeader("n2")).health()).isEqualTo(Health.HEALTHY);
-        assertThat(codes(ofNode(status("n1", 3)))).containsExactly(Code.NO_LEADER);
+        assertThat(Assessment.of(ofNode(status("n1", 3).setLeader("n2"))).health())
+                .isEqualTo(Health.HEALTHY);
+        assertThat(codes(ofNode(status("n1", 3)))).containsExactly(FindingCode.NO_LEADER);
         assertThat(codes(ofNode(status("n1", 3).setCluster(ByteString.EMPTY))))
-                .containsExactly(Code.NOT_FORMED);
+                .containsExactly(FindingCode.NOT_FORMED);
         assertThat(codes(ofNode(status("n1", 3).setLeader("n2").setCommitIndex(500))))
-                .containsExactly(Code.LAGGING);
+                .containsExactly(FindingCode.LAGGING);
     }
 
     @Test
@@ -514,8 +523,8 @@ class ClusterViewTest {
         return requireNonNull(progress(view, node)).lag();
     }
 
-    private static List<Code> codes(ClusterView view) {
-        return view.reasons().stream().map(Reason::code).toList();
+    private static List<FindingCode> codes(ClusterView view) {
+        return Assessment.of(view).reasons().stream().map(Finding::code).toList();
     }
 
     private static Sighting leader(String node, long term) {

@@ -1,4 +1,4 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;

@@ -1,8 +1,8 @@
-package io.raftd.client.view;
+package io.raftctl.diagnosis;
 
 import java.util.Locale;
 
-/** The one word that sums up a {@link ClusterView}, wherever the view is shown. */
+/** The one word that sums up an {@link Assessment}, wherever that is shown. */
 public enum Verdict {
     HEALTHY,
     DEGRADED,

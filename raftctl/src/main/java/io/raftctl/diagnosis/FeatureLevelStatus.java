@@ -1,6 +1,5 @@
-package io.raftctl.cluster;
+package io.raftctl.diagnosis;
 
-import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
@@ -11,6 +10,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +61,13 @@ public record FeatureLevelStatus(@Nullable Status node) {
      * Lists the members whose raftd does not support the cluster's current feature level. Wide
      * output also lists the other members that prevent a higher level.
      */
-    public void details(TextPage page, SuggestedCommands commands) {
+    public void details(TextPage page, UnaryOperator<Step> addressed) {
         if (node == null) {
             return;
         }
         if (awaitsOperator()) {
             Step raise = Step.note("to make the upgrade final:").command("feature-level", "raise");
-            page.line(commands.address(raise).toString());
+            page.line(addressed.apply(raise).toString());
         }
         for (Laggard by : node.getHeldBackByList()) {
             int level = by.getFeatureLevel();

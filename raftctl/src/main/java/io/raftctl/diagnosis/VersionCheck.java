@@ -1,8 +1,6 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.cluster.FeatureLevelStatus;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
+import io.raftd.client.view.ClusterView;
 import io.raftd.text.Step;
 
 import java.util.ArrayList;
@@ -10,17 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A check of {@code raftctl doctor} that reports members that run different versions of raftd. Such
- * a mix indicates an unfinished upgrade, and so does a feature level that waits to be raised.
+ * Reports members that run different versions of raftd. Such a mix indicates an unfinished upgrade,
+ * and so does a feature level that waits to be raised.
  */
-final class VersionCheck implements DoctorCheck {
+final class VersionCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
-        Map<String, List<String>> byVersion = facts.now().versions();
+    public List<Finding> examine(ClusterView view) {
+        Map<String, List<String>> byVersion = view.versions();
         if (byVersion.size() < 2) {
-            return FeatureLevelStatus.of(facts.now()).awaitsOperator()
-                    ? List.of(reversible())
-                    : List.of();
+            return FeatureLevelStatus.of(view).awaitsOperator() ? List.of(reversible()) : List.of();
         }
         List<String> words = new ArrayList<>();
         byVersion.forEach(

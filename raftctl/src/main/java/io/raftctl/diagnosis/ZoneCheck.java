@@ -1,8 +1,5 @@
-package io.raftctl.doctor;
+package io.raftctl.diagnosis;
 
-import io.raftctl.cluster.ZoneReport;
-import io.raftctl.diagnosis.Finding;
-import io.raftctl.diagnosis.FindingCode;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.quorum.Fitness;
@@ -18,14 +15,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A check of {@code raftctl doctor} that finds a zone whose loss would cost the quorum, and
- * proposes the next change of members against that. It judges only where the voters are, and takes
- * them all to work, because other checks report those that do not.
+ * Finds a zone whose loss would cost the quorum, and proposes the next change of members against
+ * that. It judges only where the voters are, and takes them all to work, because other checks
+ * report those that do not.
  */
-final class ZoneCheck implements DoctorCheck {
+final class ZoneCheck implements Rule {
     @Override
-    public List<Finding> examine(ClusterFacts facts) {
-        ClusterView view = facts.now();
+    public List<Finding> examine(ClusterView view) {
         List<NodeView> voters = view.voters().current();
         Zones<NodeView> zones = ZoneReport.of(
                         new Voters<>(voters, voters, Set.copyOf(voters), (from, to) -> true, null))
