@@ -2,7 +2,6 @@ package io.raftctl.diagnosis;
 
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.protocol.Endpoint;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.tls.HostNames;
@@ -20,7 +19,7 @@ final class UnappliedCheck implements Rule {
                 findings.add(restart(member.name(), member.status().getNeedsRestartList()));
             }
             List<String> hosts = member.status().getTls().getHostsList();
-            String host = Endpoint.parseStored(member.node().address()).host();
+            String host = MemberLookup.host(member.node());
             if (!hosts.isEmpty()
                     && hosts.stream().noneMatch(name -> HostNames.covers(name, host))) {
                 findings.add(certificate(member.node(), host, hosts));

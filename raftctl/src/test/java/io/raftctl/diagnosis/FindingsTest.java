@@ -77,7 +77,12 @@ class FindingsTest {
     void advisesReplacingADeadVoterWithALearnerOnlyIfItDoesNotStart() {
         FakeNode n4 = cluster.start("n4");
         n1.clearPeers().addLearners(n4.info());
-        assertThat(Assessment.of(view(n1, n2, n4.status().setCluster(n1.getCluster())))
+        assertThat(Assessment.of(view(
+                                n1,
+                                n2,
+                                n4.status()
+                                        .setCluster(n1.getCluster())
+                                        .setVersion(n1.getVersion())))
                         .findings())
                 .flatExtracting(finding -> Steps.labelled(finding.steps()))
                 .containsExactly(

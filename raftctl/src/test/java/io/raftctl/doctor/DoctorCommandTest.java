@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the output and exit codes of {@code raftctl doctor} against a fake cluster. */
 class DoctorCommandTest {
-    private static final List<String> CHECKS = List.of(("health leader state history configuration"
-                    + " zones replication connections writes clocks journals versions passwords"
-                    + " addresses hosts strangers autopilot limits disks archives settings faults"
-                    + " incidents changes")
+    private static final List<String> CHECKS = List.of(("health addresses hosts strangers autopilot"
+                    + " limits disks archives settings faults incidents changes voters versions zones"
+                    + " passwords leader state configuration replication connections writes clocks"
+                    + " journals")
             .split(" ", -1));
 
     private final FakeCluster cluster = new FakeCluster();

@@ -324,17 +324,8 @@ final class Obstacles {
         if (!ofVoters.isEmpty() || loss.silent().isEmpty()) {
             return ofVoters;
         }
-        // The journals do not explain why the voters were silent. If the leader had a fault of its
-        // own, such as a stalled disk, blame that fault, because it may have kept the leader from
-        // hearing their answers.
-        List<OutageFactor> own = found.stream()
-                .filter(factor -> factor.node().equals(leader) && ABSENT.contains(factor.kind()))
-                .toList();
-        // If the leader had no fault either, say only that it got no answer. The leader or the
-        // voters may have had a pause that was too short to be recorded.
-        return !own.isEmpty()
-                ? own
-                : List.of(new OutageFactor(leader, Kind.UNANSWERED, loss.silent()));
+        // The journals do not explain why the voters were silent.
+        return List.of(new OutageFactor(leader, Kind.UNANSWERED, loss.silent()));
     }
 
     private static boolean separates(OutageFactor factor, String one, String other) {

@@ -55,20 +55,12 @@ final class Stalls {
     }
 
     private void read(TermEvents term, String leader, Predicate<NodeEvent> replaced) {
-        boolean reportsQuorum = term.ofLeader(EventType.QUORUM_CHANGED) != null;
         NodeEvent resigned = term.ofLeader(EventType.STEPPED_DOWN);
         for (NodeEvent e : term.all(each -> each.node().equals(leader))) {
             if (e.is(EventType.STEPPED_DOWN) || e.is(EventType.STARTED)) {
                 break;
             } else if (e.is(EventType.QUORUM_CHANGED)) {
                 reports.add(new Report(e, e.commits(), e.voterFaults()));
-            } else if (!reportsQuorum && "no_space".equals(e.storageFault())) {
-                // A leader of release 1.0.0 records no QUORUM_CHANGED events. It only records when
-                // its own disk becomes full and when the disk has space again, so treat those
-                // events as its reports.
-                boolean room = e.is(EventType.STORAGE_RECOVERED);
-                OutageFactor full = new OutageFactor(leader, Kind.DISK_FULL);
-                reports.add(new Report(e, room, room ? List.of() : List.of(full)));
             } else if (e.is(EventType.PAUSED)
                     && !replaced.test(e)
                     && (reports.isEmpty() || reports.get(reports.size() - 1).commits)

@@ -171,16 +171,6 @@ class OutageTest {
     }
 
     @Test
-    void olderLeaderShowsItsOwnFullDisk() {
-        journals.event("n1", "storage_fault", 1, "kind", "no_space")
-                .pause(40_000)
-                .event("n1", "storage_recovered", 1, "kind", "no_space");
-
-        assertThat(stories(journals.all()))
-                .containsExactly("40 s | n1's disk was full | n1's disk had space again");
-    }
-
-    @Test
     void pauseOfALeaderThatNobodyReplacedIsAnOutage() {
         journals.event("n1", "paused", 1, "pausedMs", 12_000);
 
