@@ -149,8 +149,8 @@ record ClusterCheck(ClusterView view, Audience audience) {
                     null,
                     overdue,
                     List.of(
-                            Step.of(
-                                    "find the cause: systemctl status raftd-backup.timer raftd-backup"),
+                            Step.of("find the cause: systemctl status"
+                                    + " raftd-backup.timer raftd-backup"),
                             Step.note("to make a backup now:")
                                     .command("snapshot", "save", "backups/"))));
         }

@@ -35,8 +35,7 @@ final class UnappliedCheck implements Rule {
                         node + " needs a restart for " + Phrases.and(settings),
                         Step.run("member", "can-stop", node))
                 .advising(List.of(
-                        Step.note(
-                                "Its configuration file has changed, and a reload cannot apply that."),
+                        Step.note("A reload cannot apply that change of its file."),
                         Step.of("restart " + node + ", or undo the change and reload")))
                 .groupedBy(settings)
                 .with("settings", settings);
@@ -52,8 +51,7 @@ final class UnappliedCheck implements Rule {
                                 + Phrases.and(hosts),
                         issue)
                 .advising(List.of(
-                        Step.note(
-                                "Clients that check the address, as etcd's do, cannot connect there."),
+                        Step.note("Clients that check the address, like etcd's, refuse it."),
                         issue,
                         Step.of("copy DIR/" + node + " to " + node + ", which loads it by itself")))
                 .with("host", host)

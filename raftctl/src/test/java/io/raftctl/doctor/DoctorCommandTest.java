@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the output and exit codes of {@code raftctl doctor} against a fake cluster. */
 class DoctorCommandTest {
     private static final List<String> CHECKS = List.of(("health addresses hosts strangers autopilot"
-                    + " limits disks archives settings faults incidents changes voters versions zones"
-                    + " passwords leader state configuration replication connections writes clocks"
-                    + " journals")
+                    + " limits disks archives settings faults incidents changes voters"
+                    + " versions zones passwords leader state configuration replication"
+                    + " connections writes clocks journals")
             .split(" ", -1));
 
     private final FakeCluster cluster = new FakeCluster();
