@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftctl.dashboard.OpenDashboard;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.diagnosis.Assessment;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
@@ -111,7 +111,7 @@ final class DashboardCheck {
     /** The endpoints may have left the cluster, or be down, while the open one knows the rest. */
     private static boolean knowsMore(DashboardState old, DashboardState fresh) {
         ClusterView found = view(fresh);
-        return found.health() == Health.UNAVAILABLE
+        return found.isUnavailable()
                 && (found.clusterId() == null
                         || found.clusterId().equals(view(old).clusterId()));
     }
@@ -126,8 +126,10 @@ final class DashboardCheck {
     private static List<String> shown(DashboardState state) {
         ClusterView view = view(state);
         List<String> facts = new ArrayList<>();
-        facts.add(view.health() + " cluster " + view.clusterId() + " leader " + view.leader());
-        view.reasons().forEach(reason -> facts.add(reason.code() + " " + reason.node()));
+        Assessment assessment = Assessment.of(view);
+        facts.add(
+                assessment.health() + " cluster " + view.clusterId() + " leader " + view.leader());
+        assessment.reasons().forEach(reason -> facts.add(reason.code() + " " + reason.soleNode()));
         for (NodeView node : view.nodes()) {
             facts.add(node.name() + " at " + node.address() + " " + node.membership()
                     + (node.isReachable() ? " up" : " down"));
