@@ -1,5 +1,6 @@
 package io.raftctl.clients;
 
+import io.raftctl.cluster.NodeActivity;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;

@@ -6,6 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
+import io.raftctl.cluster.NodeActivity;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;

@@ -111,6 +111,11 @@ final class DashboardRunner {
         }
 
         @Override
+        public void stopFollowing() {
+            actions.stopFollowing();
+        }
+
+        @Override
         public void perform(Action action) {
             throw unexpected(action);
         }

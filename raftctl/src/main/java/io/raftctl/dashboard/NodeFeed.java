@@ -1,7 +1,7 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.clients.NodeActivity;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.NodeActivity;
 import io.raftctl.cluster.TrialRead;
 import io.raftctl.events.JournalTail;
 import io.raftctl.events.timeline.NodeEvent;

@@ -46,6 +46,15 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     /** How long to wait for an interrupted command to exit. */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
+    /** How often a command that follows is checked for more output, in ms. */
+    private static final long FOLLOW_MS = 200;
+
+    /** How much of the output of a command that follows is kept. */
+    private static final int FOLLOWED_BYTES = 256 << 10;
+
+    /** The results of the command that follows, or null if none is wanted. */
+    private volatile @Nullable Results followed;
+
     private final Globals globals;
     private final UiEventQueue answers;
     private final Duration timeout;
@@ -85,9 +94,18 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         return globals.connection().production();
     }
 
+    @Override
+    public void stopFollowing() {
+        followed = null;
+    }
+
     private void submit(Action action, boolean planned) {
+        Results results = new Results();
+        if (action instanceof Action.Messages) {
+            followed = results;
+        }
         try {
-            executor.execute(() -> run(action, planned));
+            executor.execute(() -> run(action, planned, results));
         } catch (RejectedExecutionException e) {
             Answer busy = new Answer(
                     action,
@@ -100,12 +118,15 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         }
     }
 
-    private void run(Action action, boolean planned) {
-        Results results = new Results();
+    private void run(Action action, boolean planned, Results results) {
         String[] words = words(action, planned).toArray(String[]::new);
         VerbThread verb = new VerbThread(() -> run(results, words));
         verb.start();
         try {
+            if (action instanceof Action.Messages && follow(action, verb, results)) {
+                abort(verb);
+                return;
+            }
             verb.join(timeout.toMillis());
             if (verb.isAlive()) {
                 verb.interrupt();
@@ -121,7 +142,19 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         }
     }
 
-    /** Interrupts a command and waits for it. Called when the dashboard closes. */
+    /** Passes on the output as it grows. Returns false if the command ends while it is wanted. */
+    private boolean follow(Action action, VerbThread verb, Results results)
+            throws InterruptedException {
+        for (int shown = 0; followed == results && verb.isAlive(); verb.join(FOLLOW_MS)) {
+            if (results.output.size() != shown) {
+                shown = results.keepEnd();
+                answers.put(new UiEvent.Answered(results.answer(action, true, 0)));
+            }
+        }
+        return followed != results;
+    }
+
+    /** Interrupts a command and waits for it. */
     private void abort(VerbThread verb) {
         verb.interrupt();
         try {
@@ -167,6 +200,20 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             return new Answer(action, planned, exit, lines(), page, problem);
         }
 
+        /** Drops the oldest lines of a long output, and returns the size of the rest. */
+        int keepEnd() {
+            synchronized (output) {
+                byte[] all = output.toByteArray();
+                int from = Math.max(0, all.length - FOLLOWED_BYTES);
+                while (from > 0 && from < all.length && all[from - 1] != '\n') {
+                    from++;
+                }
+                output.reset();
+                output.write(all, from, all.length - from);
+                return output.size();
+            }
+        }
+
         /** Returns the output and the error, as a terminal would show them. */
         synchronized List<String> transcript() {
             List<String> all = new ArrayList<>(lines());
@@ -207,6 +254,9 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             if (add.learner()) {
                 words.add("--learner");
             }
+        } else if (action instanceof Action.Replace replace) {
+            words.addAll(List.of("member", "replace"));
+            names.addAll(List.of(replace.old(), replace.id(), replace.address()));
         } else if (action instanceof Action.Remove remove) {
             words.addAll(List.of("member", "remove"));
             names.add(remove.id());
@@ -225,7 +275,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     private static List<String> words(Action.Report report) {
         if (report instanceof Action.Messages messages) {
-            return List.of("member", "messages", "--node=" + messages.address());
+            return List.of("member", "messages", "--follow", "--node=" + messages.address());
         }
         return report instanceof Action.Settings settings
                 ? List.of("member", "settings", "--node=" + settings.address())

@@ -11,6 +11,7 @@ import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +25,16 @@ public record ZoneReport(Zones<NodeView> zones) {
 
     /** Describes the cluster as it is. One that is unavailable already can lose no zone. */
     public static ZoneReport of(ClusterView view) {
+        return of(view, ZoneReport::zone);
+    }
+
+    /** Works like {@link #of(ClusterView)}, for a caller that remembers the nodes' zones. */
+    public static ZoneReport of(ClusterView view, Function<NodeView, @Nullable String> zone) {
         Voters<NodeView> voters = view.voters();
         if (view.isUnavailable()) {
             voters = new Voters<>(voters.current(), voters.old(), Set.of(), voters.reaches(), null);
         }
-        return of(voters);
+        return new ZoneReport(new Zones<>(voters, zone));
     }
 
     /** Returns the zone that the node has reported, or null. */

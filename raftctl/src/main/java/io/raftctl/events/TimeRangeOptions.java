@@ -37,7 +37,7 @@ public final class TimeRangeOptions {
         }
     }
 
-    boolean hasBeginning() {
+    public boolean hasBeginning() {
         return since != null;
     }
 

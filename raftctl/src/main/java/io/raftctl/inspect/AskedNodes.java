@@ -8,6 +8,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
 import java.io.Closeable;
 import java.time.Duration;
@@ -29,6 +30,9 @@ final class AskedNodes implements Closeable {
 
     /** The addresses of the nodes to ask, by their {@link FoundNodes#label}. */
     private final Map<String, String> addresses = new TreeMap<>();
+
+    /** When each node's process started, by its own clock and by its label. */
+    private final Map<String, Long> startedMs = new TreeMap<>();
 
     /** Why a node has not answered the latest request, by its label. */
     private final Map<String, String> missing = new TreeMap<>();
@@ -85,11 +89,19 @@ final class AskedNodes implements Closeable {
         return List.copyOf(missing.keySet());
     }
 
+    /** Returns when the nodes that have answered started, each by its own clock. */
+    Map<String, Long> startedMs() {
+        return startedMs;
+    }
+
     private void choose(FoundNodes found, List<NodeView> nodes) {
         addresses.clear();
         for (NodeView node : nodes) {
             addresses.put(found.label(node), found.addressOf(node));
-            if (!node.isReachable()) {
+            Status status = node.status();
+            if (status != null) {
+                startedMs.put(found.label(node), status.getWallTimeMs() - status.getUptimeMs());
+            } else {
                 missing.put(found.label(node), node.advice().problem());
             }
         }

@@ -78,6 +78,9 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
         try (AskedNodes nodes = new AskedNodes(globals(), node.name(), "messages", follow)) {
             Map<String, Response> first = nodes.first(cursors.request());
             names = NameColumn.of(Stream.concat(first.keySet().stream(), nodes.missing().stream()));
+            if (timeRange.hasBeginning()) {
+                nodes.startedMs().forEach((id, startedMs) -> warnIfCutOff(id, startedMs, span));
+            }
             print(cursors.take(first), span, last, listing);
             while (follow) {
                 globals().pause(INTERVAL);
@@ -98,6 +101,15 @@ public final class MemberMessagesCommand extends Verb implements Callable<Intege
         }
         if (follow && timeRange.hasEnd()) {
             throw Failure.usage("--follow cannot be used with --until").withNext("omit --follow");
+        }
+    }
+
+    private void warnIfCutOff(String id, long startedMs, TimeRangeOptions.Span span) {
+        if (startedMs > span.from()) {
+            String time = Text.clock(startedMs, globals().machine().currentTimeMillis());
+            globals()
+                    .warn(id + " started at " + time
+                            + "; any earlier messages are only in its own log");
         }
     }
 

@@ -5,26 +5,18 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.clients.NodeActivity;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.cluster.TrialRead;
-import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.dashboard.model.Poll;
-import io.raftctl.dashboard.view.NodeItem;
+import io.raftctl.cluster.NodeActivity;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.protocol.wire.Activity;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
-/**
- * {@code raftctl member show} prints the dashboard's page of one node. It feeds the dashboard's
- * model with polls, so that both always say the same.
- */
+/** {@code raftctl member show} prints the page of one node, which the dashboard shows too. */
 public final class MemberShowCommand extends Verb implements Callable<Integer> {
     /**
      * A node measures its process only when it is asked, and sends the result with the next answer.
@@ -55,46 +47,44 @@ public final class MemberShowCommand extends Verb implements Callable<Integer> {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             FoundNodes found = FoundNodes.poll(probe, timeout, name);
-            NodeView node = found.find(name);
-            DashboardState state = DashboardState.EMPTY.with(poll(probe, found, node));
-            for (int polls = 1; polls < POLLS && node.isReachable(); polls++) {
+            MeasuredNode node = measure(probe, found, found.find(name), null);
+            for (int polls = 1; polls < POLLS && node.view().isReachable(); polls++) {
                 globals().pause(PAUSE);
                 found = FoundNodes.of(
                         probe, found.sightings().stream().map(probe::askAgain).toList());
-                state = state.with(poll(probe, found, node));
+                node = measure(probe, found, same(node.view(), found), node);
             }
-            NodeState shown = state.nodes().stream()
-                    .filter(each -> each.key().equals(NodeState.key(node)))
-                    .findFirst()
-                    .orElseThrow(() -> new Failure(ErrorCode.UNREACHABLE, name + " has gone"));
-            globals()
-                    .output()
-                    .print(new NodeDocument(
-                            new NodeItem(shown, state), SuggestedCommands.of(globals())));
+            globals().output().print(new NodeDocument(node, SuggestedCommands.of(globals())));
             return 0;
         }
     }
 
-    private Poll poll(ClusterProbe probe, FoundNodes found, NodeView node) {
-        Poll poll = Poll.of(
-                probe.client().cluster(),
-                globals().machine().currentTimeMillis(),
-                found.sightings(),
-                List.of(),
-                Map.of(),
-                null,
-                TrialRead.NO_PROBLEM);
-        boolean answers = found.view().nodes().stream()
-                .anyMatch(
-                        now -> now.isReachable() && NodeState.key(now).equals(NodeState.key(node)));
-        if (!answers) {
-            return poll;
+    private NodeView same(NodeView node, FoundNodes found) {
+        return found.view().nodes().stream()
+                .filter(now -> now.name().equals(node.name())
+                        && Objects.equals(now.diskId(), node.diskId()))
+                .findFirst()
+                .orElseThrow(() -> new Failure(ErrorCode.UNREACHABLE, name + " has gone"));
+    }
+
+    private MeasuredNode measure(
+            ClusterProbe probe, FoundNodes found, NodeView node, @Nullable MeasuredNode before) {
+        long nowMs = globals().machine().currentTimeMillis();
+        NodeActivity activity = null;
+        if (node.isReachable()) {
+            Outcome answer = probe.client().ask(found.addressOf(node), NodeActivity.request(false));
+            Failure.checkInterrupted();
+            NodeActivity earlier = before == null ? null : before.activity();
+            Activity report = answer.response().getActivity();
+            if (answer.ok()) {
+                activity = earlier == null ? new NodeActivity(null, report) : earlier.then(report);
+            }
         }
-        Outcome activity = probe.client().ask(found.addressOf(node), NodeActivity.request(false));
-        Failure.checkInterrupted();
-        return activity.ok()
-                ? poll.with(
-                        Map.of(NodeState.key(node), activity.response().getActivity()), Map.of())
-                : poll;
+        return new MeasuredNode(
+                found.view(),
+                node,
+                nowMs,
+                activity,
+                before == null ? null : before.view().status());
     }
 }

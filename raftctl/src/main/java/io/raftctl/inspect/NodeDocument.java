@@ -1,10 +1,10 @@
 package io.raftctl.inspect;
 
 import io.raftctl.cli.SuggestedCommands;
-import io.raftctl.clients.NodeActivity;
-import io.raftctl.dashboard.view.Details;
-import io.raftctl.dashboard.view.NodeItem;
+import io.raftctl.cluster.NodeActivity;
+import io.raftctl.cluster.NodeFacts;
 import io.raftctl.diagnosis.Assessment;
+import io.raftctl.output.Details;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** The output of {@code raftctl member show}. */
-record NodeDocument(NodeItem item, SuggestedCommands commands) implements Document {
+record NodeDocument(NodeFacts item, SuggestedCommands commands) implements Document {
     @Override
     public void text(TextPage page) {
         Details details = item.details();
@@ -45,7 +45,7 @@ record NodeDocument(NodeItem item, SuggestedCommands commands) implements Docume
         json.strings("alarms", status.getAlarmsList())
                 .strings("connectionProblems", status.getProblemsList())
                 .strings("problems", problems());
-        NodeActivity activity = item.dashboard().activities().nodes().get(item.key());
+        NodeActivity activity = item.activity();
         if (activity == null || !activity.now().hasProcess()) {
             json.nothing("process");
         } else {
@@ -65,11 +65,10 @@ record NodeDocument(NodeItem item, SuggestedCommands commands) implements Docume
     }
 
     private NodeView node() {
-        return item.nodeState().view();
+        return item.view();
     }
 
     private List<String> problems() {
-        return Assessment.of(Objects.requireNonNull(item.dashboard().polled()))
-                .about(node().name());
+        return Assessment.of(item.cluster()).about(node().name());
     }
 }

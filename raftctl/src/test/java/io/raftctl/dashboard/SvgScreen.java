@@ -37,7 +37,7 @@ final class SvgScreen {
 
     private static final List<TextColor> COLORS = List.of(
             ANSI.DEFAULT,
-            ANSI.BLACK_BRIGHT,
+            new TextColor.Indexed(243),
             ANSI.RED,
             ANSI.GREEN,
             ANSI.YELLOW,

@@ -61,6 +61,25 @@ class VerbActionRunnerTest {
     }
 
     @Test
+    void messagesAreFollowed() throws InterruptedException {
+        cluster.on(OpCase.MESSAGES_READ, (node, request, body) -> {
+            Response.Builder response = Response.newBuilder();
+            response.getMessagesBuilder().addMessagesBuilder().setLevel("info").setText("news");
+            return Answer.of(response);
+        });
+        try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
+            actions.plan(new Action.Messages("n1"));
+            List<String> lines = List.of();
+            while (lines.size() < 2) {
+                lines = ((UiEvent.Answered) answers.next(30_000).get(0))
+                        .answer()
+                        .lines();
+            }
+            assertThat(lines).allMatch(line -> line.endsWith("news"));
+        }
+    }
+
+    @Test
     void planIsDryRun() throws InterruptedException {
         Action transfer = new Action.TransferLeadership("n2");
         try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
@@ -148,6 +167,8 @@ class VerbActionRunnerTest {
         assertThat(line(new Action.Add("n4", "h:1", false), false))
                 .isEqualTo("member add --yes -- n4 h:1");
         assertThat(line(new Action.Remove("n4"), false)).isEqualTo("member remove --yes -- n4");
+        assertThat(line(new Action.Replace("n3", "n4", "h:1"), false))
+                .isEqualTo("member replace --yes -- n3 n4 h:1");
     }
 
     private static String line(Action action, boolean planned) {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
-import io.raftctl.clients.NodeActivity;
+import io.raftctl.cluster.NodeActivity;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;

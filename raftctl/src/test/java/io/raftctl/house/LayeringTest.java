@@ -267,7 +267,7 @@ class LayeringTest {
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE, BACKUP)),
             Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, BACKUP, KV)),
-            Map.entry(INSPECT, Set.of(DASHBOARD_UI, EVENTS, CLIENTS, "io.raftctl.status")),
+            Map.entry(INSPECT, Set.of(EVENTS, "io.raftctl.status")),
             Map.entry(MEMBER, Set.of(INSPECT)),
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),

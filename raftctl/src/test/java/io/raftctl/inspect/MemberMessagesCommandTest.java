@@ -88,7 +88,14 @@ class MemberMessagesCommandTest {
         assertThat(run("n1").err()).contains("n1 has dropped those up to", "12:00:04");
         assertThat(run("n1 --last 2").err()).contains("dropped");
         assertThat(run("n1 --last 1").err()).isEmpty();
-        assertThat(run("n1 --since 2023-11-15T12:00:05Z").err()).isEmpty();
+        assertThat(run("n1 --since 2023-11-15T12:00:05Z").err()).doesNotContain("dropped");
+    }
+
+    @Test
+    void saysThatARestartHasCutOffTheMessages() {
+        write("n1", 5, "info", "kept");
+        assertThat(run("n1 --since 2001-01-01T00:00:00Z").err()).contains("n1 started at");
+        assertThat(run("n1 --since 10s").err()).isEmpty();
     }
 
     @Test

@@ -108,12 +108,19 @@ final class DashboardCheck {
         check();
     }
 
-    /** The endpoints may have left the cluster, or be down, while the open one knows the rest. */
-    private static boolean knowsMore(DashboardState old, DashboardState fresh) {
-        ClusterView found = view(fresh);
-        return found.isUnavailable()
-                && (found.clusterId() == null
-                        || found.clusterId().equals(view(old).clusterId()));
+    /**
+     * The endpoints may be down or have left the cluster, while the open one still reaches other
+     * nodes. It must then show what a new one shows that has those as endpoints too.
+     */
+    private boolean knowsMore(DashboardState old, DashboardState fresh) {
+        if (!view(old).isAnswered()) {
+            return !view(fresh).isAnswered();
+        }
+        List<String> more = new ArrayList<>(endpoints);
+        view(old).nodes().stream()
+                .filter(NodeView::isReachable)
+                .forEach(node -> more.add(node.actualAddress()));
+        return view(fresh).isUnavailable() && shown(old).equals(shown(fresh(more)));
     }
 
     private DashboardState fresh(List<String> at) {
@@ -130,6 +137,7 @@ final class DashboardCheck {
         facts.add(
                 assessment.health() + " cluster " + view.clusterId() + " leader " + view.leader());
         assessment.reasons().forEach(reason -> facts.add(reason.code() + " " + reason.soleNode()));
+        assessment.warnings().forEach(warning -> facts.add("warning of " + warning.nodes()));
         for (NodeView node : view.nodes()) {
             facts.add(node.name() + " at " + node.address() + " " + node.membership()
                     + (node.isReachable() ? " up" : " down"));

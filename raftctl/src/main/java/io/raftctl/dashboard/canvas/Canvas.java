@@ -156,6 +156,20 @@ public final class Canvas {
         }
     }
 
+    /** Shortens a node's name in the middle, because similar names tend to differ at the end. */
+    public String fitName(String name, int width) {
+        String dots = glyph(Glyph.DOTS);
+        int kept = width - dots.length();
+        if (name.length() <= width || kept < 2) {
+            return fit(name, width);
+        }
+        return fit(
+                name.substring(0, kept / 3)
+                        + dots
+                        + name.substring(name.length() - kept + kept / 3),
+                width);
+    }
+
     public String glyph(Glyph glyph) {
         return glyph.of(ascii);
     }

@@ -2,6 +2,7 @@ package io.raftctl.dashboard.canvas;
 
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
+import com.googlecode.lanterna.TextColor;
 import com.googlecode.lanterna.TextColor.ANSI;
 
 import io.raftctl.output.Tone;
@@ -14,8 +15,11 @@ public enum CellStyle {
     PLAIN(ANSI.DEFAULT),
     /** A heading. */
     STRONG(ANSI.DEFAULT),
-    /** Stale or secondary information. */
-    FAINT(ANSI.BLACK_BRIGHT),
+    /**
+     * Stale or secondary information, in a fixed grey that reads on dark and light backgrounds.
+     * Some themes use bright black as their background.
+     */
+    FAINT(new TextColor.Indexed(243)),
     GOOD(ANSI.GREEN),
     WARNING(ANSI.YELLOW),
     BAD(ANSI.RED),
@@ -29,9 +33,11 @@ public enum CellStyle {
     /** The item that the next key press acts on. */
     SELECTED(ANSI.DEFAULT);
 
-    private final ANSI color;
+    // The colours that are used here are immutable.
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final TextColor color;
 
-    CellStyle(ANSI color) {
+    CellStyle(TextColor color) {
         this.color = color;
     }
 

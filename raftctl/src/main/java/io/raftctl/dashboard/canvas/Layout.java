@@ -3,6 +3,7 @@ package io.raftctl.dashboard.canvas;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares out a window among panels. The panels form bands from top to bottom, and the panels of one
@@ -23,6 +24,9 @@ public final class Layout {
         private int min = 1;
         private int wanted = 1;
         private boolean grows;
+
+        /** The text of a band that is a single line without a border, or null. */
+        private @Nullable Spans line;
         /** The height with the border, or 0 if the band is left out. */
         private int height;
 
@@ -80,10 +84,20 @@ public final class Layout {
         return band;
     }
 
+    /** Adds a single line without a border. */
+    public void addLine(int rank, Spans text) {
+        Band band = new Band(rank, List.of());
+        band.line = text;
+        bands.add(band);
+    }
+
     public void draw() {
         allot();
         int top = 0;
         for (Band band : bands) {
+            if (band.line != null && band.height > 0) {
+                canvas.put(bordered ? Panel.BORDER_COLUMNS / 2 : 0, top, band.line);
+            }
             int count = band.panels.size();
             for (int i = 0; i < count && band.height > 0; i++) {
                 int left = canvas.columns() * i / count;
@@ -115,19 +129,24 @@ public final class Layout {
 
     /** Gives each band its fewest rows, and then the rows that it wants. Returns the rest. */
     private int admit(List<Band> ranked, int rows) {
-        int frame = bordered ? 2 : 1;
         int free = rows;
         for (Band band : ranked) {
+            int frame = frame(band);
             if (band.min + frame <= free || band.rank == 0 && free > frame) {
                 band.height = Math.min(free, band.min + frame);
                 free -= band.height;
             }
         }
         for (Band band : ranked) {
-            int more = band.height == 0 ? 0 : Math.min(free, band.wanted + frame - band.height);
+            int more =
+                    band.height == 0 ? 0 : Math.min(free, band.wanted + frame(band) - band.height);
             band.height += more;
             free -= more;
         }
         return free;
+    }
+
+    private int frame(Band band) {
+        return band.line != null ? 0 : bordered ? 2 : 1;
     }
 }

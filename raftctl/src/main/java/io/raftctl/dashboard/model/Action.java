@@ -25,7 +25,7 @@ public sealed interface Action {
     /** Runs {@code doctor}. */
     record Doctor() implements Report {}
 
-    /** Runs {@code member messages} for the node at an address. */
+    /** Runs {@code member messages --follow} for the node at an address. */
     record Messages(String address) implements Report {}
 
     /** Runs {@code member settings} for the node at an address. */
@@ -33,6 +33,9 @@ public sealed interface Action {
 
     /** Runs {@code member add}. */
     record Add(String id, String address, boolean learner) implements Action {}
+
+    /** Runs {@code member replace}. */
+    record Replace(String old, String id, String address) implements Action {}
 
     /** Runs {@code member remove}. */
     record Remove(String id) implements Action {}

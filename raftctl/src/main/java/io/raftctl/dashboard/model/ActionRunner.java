@@ -15,6 +15,9 @@ public interface ActionRunner {
     /** Starts an action that the operator has confirmed. */
     void perform(Action action);
 
+    /** Ends {@link Action.Messages}, which answers again whenever the node has written more. */
+    default void stopFollowing() {}
+
     /**
      * Returns the name that the user has given the cluster, if the user's configuration marks the
      * cluster as production. Otherwise returns null.

@@ -1,6 +1,6 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.clients.NodeActivity;
+import io.raftctl.cluster.NodeActivity;
 import io.raftd.protocol.wire.Activity;
 import java.util.HashMap;
 import java.util.List;

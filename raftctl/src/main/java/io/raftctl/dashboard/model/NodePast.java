@@ -55,6 +55,7 @@ record NodePast(long startMs, Activity.Series series) {
                                 step.rate(own.getRequestsList()),
                                 null,
                                 known(own.getFsyncP99Us(step.end)),
+                                null,
                                 Map.of()));
                 writeP99Us = Math.max(writeP99Us, own.getWriteP99Us(step.end));
                 furthest = furthest == null || step.committedBefore() > furthest.committedBefore()

@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.diagnosis.ZoneReport;
 import io.raftd.client.Contact;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
@@ -19,9 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param view the node according to the latest poll
  * @param seenMs when the node last answered the dashboard, or null if it never has
  * @param heardMs when the node last answered the dashboard or a leader, or null if unknown
+ * @param zone the zone in the node's last answer, or null
  */
 public record NodeState(
-        NodeView view, @Nullable Long seenMs, @Nullable Long heardMs) {
+        NodeView view,
+        @Nullable Long seenMs,
+        @Nullable Long heardMs,
+        @Nullable String zone) {
     /** A smaller difference between clocks may be an error of measurement, and is ignored. */
     private static final long MIN_SKEW_MS = 1000;
 
@@ -59,7 +64,7 @@ public record NodeState(
 
     /** Returns this state with an answer that is so much older than its poll. */
     NodeState late(long ms) {
-        return seenMs == null ? this : new NodeState(view, seenMs - ms, seenMs - ms);
+        return seenMs == null ? this : new NodeState(view, seenMs - ms, seenMs - ms, zone);
     }
 
     /** Returns the time since the node last answered, or null if it never has. */
@@ -84,7 +89,7 @@ public record NodeState(
 
     private static NodeState next(List<NodeState> before, NodeView view, long timeMs) {
         if (view.status() != null) {
-            return new NodeState(view, timeMs, timeMs);
+            return new NodeState(view, timeMs, timeMs, ZoneReport.zone(view));
         }
         for (NodeState node : before) {
             boolean nameless = view.id() == null && node.view.address().equals(view.address());
@@ -92,17 +97,17 @@ public record NodeState(
                 return node.silent(view.advice());
             }
             if (key(view).equals(node.key())) {
-                return new NodeState(view, node.seenMs, node.heardMs);
+                return new NodeState(view, node.seenMs, node.heardMs, node.zone);
             }
         }
-        return new NodeState(view, null, null);
+        return new NodeState(view, null, null, null);
     }
 
     private NodeState heardByLeader(long timeMs) {
         Long agoMs = view.progress() == null ? null : view.progress().lastContactMs();
         return agoMs == null || heardMs != null && heardMs >= timeMs - agoMs
                 ? this
-                : new NodeState(view, seenMs, timeMs - agoMs);
+                : new NodeState(view, seenMs, timeMs - agoMs, zone);
     }
 
     private static List<NodeState> silent(List<NodeState> before, List<NodeView> found) {
@@ -131,6 +136,6 @@ public record NodeState(
                 null,
                 false,
                 error);
-        return new NodeState(silent, seenMs, heardMs);
+        return new NodeState(silent, seenMs, heardMs, zone);
     }
 }

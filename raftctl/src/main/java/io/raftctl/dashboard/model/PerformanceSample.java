@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.diagnosis.NodeStateText;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.CoordinationStatus;
@@ -45,12 +46,14 @@ public record PerformanceSample(
      *
      * @param requestsPerSecond the reads and writes that it served
      * @param counter null in an old recording, which has only the rate
+     * @param lag the entries that it has yet to receive, if it follows a leader
      * @param roundTripsUs the round-trip time to each peer, by node id
      */
     public record Speed(
             @Nullable Double requestsPerSecond,
             @Nullable Counter counter,
             @Nullable Long fsyncP99Us,
+            @Nullable Long lag,
             Map<String, Long> roundTripsUs) {}
 
     /** The requests that a process has served in its life. */
@@ -93,7 +96,10 @@ public record PerformanceSample(
         for (NodeView node : cluster.nodes()) {
             Status status = node.status();
             if (status != null && !poll.isLate(node)) {
-                speeds.put(NodeState.key(node), speed(NodeState.key(node), status, earlier));
+                Long lag = leader == null || node.equals(cluster.leaderNode())
+                        ? null
+                        : NodeStateText.lag(node);
+                speeds.put(NodeState.key(node), speed(NodeState.key(node), status, lag, earlier));
             }
         }
         return new PerformanceSample(
@@ -148,7 +154,8 @@ public record PerformanceSample(
                 .orElse(null);
     }
 
-    private static Speed speed(String key, Status status, List<PerformanceSample> earlier) {
+    private static Speed speed(
+            String key, Status status, @Nullable Long lag, List<PerformanceSample> earlier) {
         Map<String, Long> roundTrips = new HashMap<>();
         status.getRoundTripsList().forEach(peer -> roundTrips.put(peer.getNode(), peer.getUs()));
         Counter counter = status.hasRequests()
@@ -160,6 +167,7 @@ public record PerformanceSample(
                         : (Double) Math.rint(status.getOpsPerSecond()),
                 counter,
                 status.hasForceP99Us() ? status.getForceP99Us() : null,
+                lag,
                 Map.copyOf(roundTrips));
     }
 

@@ -4,9 +4,8 @@ import com.googlecode.lanterna.input.KeyStroke;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.view.Details;
-import io.raftctl.dashboard.view.Details.Field;
-import io.raftctl.dashboard.view.ShortText;
+import io.raftctl.output.Details;
+import io.raftctl.output.Details.Field;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class DetailsPopup implements Popup {
         Canvas inside = window.draw(canvas, content.title(), rows.size(), "Esc close");
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
-            inside.put(0, i, ShortText.name(inside, row.name, names), CellStyle.FAINT);
+            inside.put(0, i, inside.fitName(row.name, names), CellStyle.FAINT);
             inside.put(names + 2, i, row.value, CellStyle.PLAIN);
         }
     }

@@ -5,7 +5,7 @@ import com.googlecode.lanterna.input.KeyType;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.view.Details.Field;
+import io.raftctl.output.Details.Field;
 
 import java.util.List;
 import java.util.stream.IntStream;

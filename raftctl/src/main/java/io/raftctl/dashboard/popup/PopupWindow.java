@@ -45,6 +45,10 @@ final class PopupWindow {
         return maxTop > 0;
     }
 
+    boolean isAtEnd() {
+        return top >= maxTop;
+    }
+
     /** Scrolls to the last of the lines that will be drawn next. */
     void toEnd() {
         top = Integer.MAX_VALUE;

@@ -72,8 +72,7 @@ public final class RemoveForm extends ActionForm {
         lines.add(PopupLine.BLANK);
         if (leavesNoSpare(cluster)) {
             lines.add(PopupLine.warning("After this, one failure stops all writes."));
-            lines.add(PopupLine.detail("To exchange " + name + " instead: raftctl member replace "
-                    + name + " NEW ADDR"));
+            lines.add(PopupLine.detail("To replace " + name + " instead, cancel and press X."));
         }
         lines.add(PopupLine.warning("The data directory of " + name + " can never join again. "
                 + name + " itself can come back with an empty one."));

@@ -24,8 +24,10 @@ public final class ReportPopup implements Popup {
     /** The key that has opened the popup. It also runs the command again. */
     private final char key;
 
-    /** The output of the command, or null while it runs. */
+    /** The output of the command, or null until there is any. */
     private @Nullable List<PopupLine> output;
+
+    private boolean ended;
 
     public ReportPopup(ActionRunner actions, Action.Report report, String title, char key) {
         this.actions = actions;
@@ -39,10 +41,14 @@ public final class ReportPopup implements Popup {
 
     private void run() {
         output = null;
+        ended = false;
         actions.plan(report);
     }
 
-    /** Shows the output of a finished command if it is this popup's. Messages open at their end. */
+    /**
+     * Shows a command's output if it is this popup's. Messages stay at their end, unless the
+     * operator has scrolled up.
+     */
     public void take(ActionRunner.Answer answer) {
         if (!answer.action().equals(report)) {
             return;
@@ -50,7 +56,9 @@ public final class ReportPopup implements Popup {
         List<PopupLine> lines = new ArrayList<>();
         if (report instanceof Action.Messages) {
             answer.lines().forEach(line -> lines.add(PopupLine.of(line)));
-            window.toEnd();
+            if (output == null || window.isAtEnd()) {
+                window.toEnd();
+            }
         } else {
             answer.page().forEach(line -> lines.add(line(line)));
         }
@@ -60,6 +68,7 @@ public final class ReportPopup implements Popup {
             problem.explanation().forEach(line -> lines.add(PopupLine.of(line)));
         }
         output = lines;
+        ended = answer.exit() != 0;
     }
 
     private static PopupLine line(TextPage.Line line) {
@@ -84,7 +93,9 @@ public final class ReportPopup implements Popup {
         List<PopupLine> all = output == null ? List.of(PopupLine.of(waiting)) : output;
         List<PopupLine> lines = window.visible(
                 PopupLine.wrap(canvas, all, window.columns(canvas)), canvas.rows() - 2);
-        PopupLine.draw(
-                window.draw(canvas, title, lines.size(), key + " run again   Esc close"), lines);
+        String state = !(report instanceof Action.Messages) || ended
+                ? key + " run again"
+                : window.isAtEnd() ? "live" : "G newest";
+        PopupLine.draw(window.draw(canvas, title, lines.size(), state + "   Esc close"), lines);
     }
 }

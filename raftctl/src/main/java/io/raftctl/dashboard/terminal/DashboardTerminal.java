@@ -5,7 +5,6 @@ import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import com.googlecode.lanterna.screen.Screen.RefreshType;
 import com.googlecode.lanterna.screen.TerminalScreen;
-import com.googlecode.lanterna.terminal.MouseCaptureMode;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.ui.Dashboard;
@@ -43,12 +42,17 @@ public final class DashboardTerminal implements Closeable {
         DISCONNECTED
     }
 
+    /** Asks for reports of clicks, in the form that {@link SgrMousePattern} decodes. */
+    private static final String MOUSE_ON = "\033[?1000h\033[?1006h";
+
+    private static final String MOUSE_OFF = "\033[?1000l\033[?1006l";
+
     /**
      * Escape sequences that release the mouse, reset the style, show the cursor and leave the
      * alternate screen.
      */
     private static final byte[] RESTORE =
-            "\033[?1000l\033[?1005l\033[0m\033[?25h\033[?1049l".getBytes(StandardCharsets.US_ASCII);
+            (MOUSE_OFF + "\033[0m\033[?25h\033[?1049l").getBytes(StandardCharsets.US_ASCII);
 
     private static final long RESTORE_TIMEOUT_MS = 1000;
 
@@ -213,7 +217,8 @@ public final class DashboardTerminal implements Closeable {
         }
         if (capturesMouse != dashboard.usesMouse()) {
             capturesMouse = dashboard.usesMouse();
-            terminal.setMouseCaptureMode(capturesMouse ? MouseCaptureMode.CLICK_RELEASE : null);
+            frames.write(
+                    (capturesMouse ? MOUSE_ON : MOUSE_OFF).getBytes(StandardCharsets.US_ASCII));
             terminal.flush();
         }
         dashboard.draw(screen.newTextGraphics());

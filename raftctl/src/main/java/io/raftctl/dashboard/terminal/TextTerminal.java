@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 
@@ -22,6 +23,7 @@ final class TextTerminal extends ANSITerminal {
 
     TextTerminal(Terminal system, InputStream in, OutputStream out) {
         super(new WholeMouseReports(in), out, StandardCharsets.UTF_8);
+        getInputDecoder().addProfile(() -> List.of(new SgrMousePattern()));
         this.system = system;
         size = measure(system);
     }

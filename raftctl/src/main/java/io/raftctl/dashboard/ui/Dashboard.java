@@ -24,10 +24,10 @@ import io.raftctl.dashboard.popup.HelpPopup;
 import io.raftctl.dashboard.popup.InstallForm;
 import io.raftctl.dashboard.popup.Popup;
 import io.raftctl.dashboard.popup.RemoveForm;
+import io.raftctl.dashboard.popup.ReplaceForm;
 import io.raftctl.dashboard.popup.ReportPopup;
 import io.raftctl.dashboard.popup.SnapshotForm;
 import io.raftctl.dashboard.popup.TransferForm;
-import io.raftctl.dashboard.view.Details.Field;
 import io.raftctl.dashboard.view.KeyRow;
 import io.raftctl.dashboard.view.NodeItem;
 import io.raftctl.dashboard.view.NodePage;
@@ -35,11 +35,13 @@ import io.raftctl.dashboard.view.Pane;
 import io.raftctl.dashboard.view.ViewItem;
 import io.raftctl.dashboard.view.Zoom;
 import io.raftctl.diagnosis.JoinerView;
+import io.raftctl.output.Details.Field;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -116,8 +118,7 @@ public final class Dashboard {
         } else if (event instanceof UiEvent.Polled polled) {
             if (latest.isReplacedIn(polled.poll())) {
                 // A change that was planned for one cluster must not be confirmed for another.
-                popup = null;
-                detailsItem = null;
+                closePopup();
                 paused = false;
                 message = "The nodes now belong to another cluster, "
                         + polled.poll().cluster().clusterId();
@@ -238,11 +239,16 @@ public final class Dashboard {
         if (quits) {
             quit = true;
         } else if (!open.press(key)) {
-            popup = null;
-            detailsItem = null;
+            closePopup();
             message = "";
             showsAction |= isActionRunning();
         }
+    }
+
+    private void closePopup() {
+        popup = null;
+        detailsItem = null;
+        actions.stopFollowing();
     }
 
     private void pressFilter(KeyStroke key) {
@@ -436,12 +442,20 @@ public final class Dashboard {
     }
 
     void remove() {
+        openOnMember(RemoveForm::new);
+    }
+
+    void replace() {
+        openOnMember(ReplaceForm::new);
+    }
+
+    private void openOnMember(BiFunction<ClusterView, String, ActionForm> form) {
         String node = selectedNode();
         ClusterView cluster = latest.polled();
         if (node == null || cluster == null) {
             message = "No member is selected";
         } else {
-            open(new RemoveForm(cluster, node));
+            open(form.apply(cluster, node));
         }
     }
 
@@ -547,7 +561,7 @@ public final class Dashboard {
         if (page != null) {
             return keys.addIf(live, "l messages", "c settings")
                     .addIf(changes, "T transfer", "S snapshot", "R remove")
-                    .addIf(changes && columns > Canvas.NORMAL, "I install");
+                    .addIf(changes && columns > Canvas.NORMAL, "X replace", "I install");
         }
         return keys.addIf(
                         changes && pane().listsNodes(),
@@ -555,7 +569,10 @@ public final class Dashboard {
                         "S snapshot",
                         "A add",
                         "R remove")
-                .addIf(changes && pane().listsNodes() && columns > Canvas.NORMAL, "I install")
+                .addIf(
+                        changes && pane().listsNodes() && columns > Canvas.NORMAL,
+                        "X replace",
+                        "I install")
                 .addIf(pane().listsElections() || current == 0, "+/- zoom")
                 .add("/ filter")
                 .addIf(pane().isSortable(), "s sort")

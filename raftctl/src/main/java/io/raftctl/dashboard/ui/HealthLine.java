@@ -7,17 +7,20 @@ import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.dashboard.view.ShortText;
+import io.raftctl.diagnosis.Assessment;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
+import io.raftctl.output.Tone;
 import io.raftd.client.view.Availability;
 import io.raftd.client.view.ClusterView;
+import io.raftd.text.Phrases;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the first line of the dashboard: whether the cluster is healthy, which node is the leader,
- * and how many more voters can fail. In a narrow window, the wording is shorter. In a very narrow
- * window, the clock and the leader are left out.
+ * how many more voters can fail, and how many warnings there are. In a narrow window, the wording
+ * is shorter. In a very narrow window, the clock and the leader are left out.
  */
 final class HealthLine {
     private static final int MAX_CONTEXT_WIDTH = 24;
@@ -27,6 +30,9 @@ final class HealthLine {
     private final DashboardState state;
     private final boolean narrow;
     private final Spans context;
+
+    /** Such as "2 warnings", or empty. During an outage, they would only distract. */
+    private final String warnings;
 
     /** Returns the name of the context, which stands out if the context is production. */
     static Spans context(Canvas canvas, DashboardOptions.@Nullable Context context) {
@@ -43,7 +49,15 @@ final class HealthLine {
         this.context = context;
         this.canvas = canvas;
         this.state = state;
-        narrow = canvas.columns() < Canvas.NORMAL + Math.max(0, canvas.width(context) - 6);
+        ClusterView view = state.polled();
+        int count = view == null || ClusterSummary.of(view).tone() == Tone.BAD
+                ? 0
+                : Assessment.of(view).warnings().size();
+        warnings = count == 0
+                ? ""
+                : canvas.glyph(Glyph.WARNING) + " " + Phrases.count(count, "warning");
+        narrow = canvas.columns()
+                < Canvas.NORMAL + Math.max(0, canvas.width(context) + warnings.length() - 6);
     }
 
     /**
@@ -87,6 +101,10 @@ final class HealthLine {
                 : narrow ? ClusterSummary.briefVoters(view) : summary.voters();
         int gap = narrow ? 2 : 3;
         int column = word.length() + gap;
+        if (!warnings.isEmpty()) {
+            line.bold().put(column, 0, warnings, CellStyle.WARNING);
+            column += warnings.length() + gap;
+        }
         int space = line.columns() - column - gap - voters.length();
         if (space >= MIN_LEADER_WIDTH) {
             String leader = line.fit(leader(view, summary, space), space);
@@ -102,7 +120,7 @@ final class HealthLine {
         }
         if (view.leader() != null) {
             return narrow || canvas.width(summary.leader()) > space
-                    ? "leader " + ShortText.name(canvas, view.leader(), space - "leader ".length())
+                    ? "leader " + canvas.fitName(view.leader(), space - "leader ".length())
                     : summary.leader();
         }
         Long ms = state.leaderlessMs();

@@ -63,7 +63,7 @@ final class KeyMap {
             bind(">", "replay: faster", d -> d.play(replay -> replay.changeSpeed(true)), ">"),
             bind("<", "replay: slower", d -> d.play(replay -> replay.changeSpeed(false)), "<"),
             bind("d", "run raftctl doctor", Dashboard::doctor, "d"),
-            bind("l", "the node's messages", Dashboard::messages, "l"),
+            bind("l", "the node's messages, live", Dashboard::messages, "l"),
             bind("c", "the node's settings", Dashboard::settings, "c"),
             bind("m", "mouse off or on", Dashboard::toggleMouse, "m"),
             bind("?", "this help", Dashboard::help, "?"),
@@ -72,7 +72,8 @@ final class KeyMap {
             change("S", "take a snapshot", Dashboard::snapshot),
             change("I", "install a snapshot", Dashboard::install),
             change("A", "add a member", Dashboard::add),
-            change("R", "remove the selected node", Dashboard::remove));
+            change("R", "remove the selected node", Dashboard::remove),
+            change("X", "replace the selected node", Dashboard::replace));
 
     private static final Binding BACK =
             bind("S-Tab", "previous view", d -> d.cycleView(-1), "ReverseTab");

@@ -8,6 +8,7 @@ import io.raftctl.dashboard.view.Pane;
 import io.raftd.client.view.ClusterView;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +26,10 @@ final class ScreenFrame {
     private static final int MIN_ROWS_FOR_TABS = 7;
     private static final int SHORT_ID_LENGTH = 8;
 
+    /** With these, all names fit in 80 columns. */
+    private static final Map<String, String> SHORT_NAMES =
+            Map.of("Elections", "Elect", "Network", "Net");
+
     private final Canvas canvas;
     private final DashboardState state;
 
@@ -35,7 +40,7 @@ final class ScreenFrame {
     private enum TabForm {
         WIDE,
         NORMAL,
-        TIGHT,
+        SHORT,
         NUMBERS;
 
         Spans of(int index, String name, boolean current) {
@@ -44,7 +49,12 @@ final class ScreenFrame {
                     ? Spans.of("[" + number + " " + name + "]", CellStyle.SELECTED)
                     : Spans.of(number, CellStyle.STRONG)
                             .add(
-                                    this == NUMBERS ? "" : this == TIGHT ? name : " " + name,
+                                    this == NUMBERS
+                                            ? ""
+                                            : " "
+                                                    + (this == SHORT
+                                                            ? SHORT_NAMES.getOrDefault(name, name)
+                                                            : name),
                                     CellStyle.FAINT);
             return tab.add(this == WIDE ? "  " : " ", CellStyle.PLAIN);
         }

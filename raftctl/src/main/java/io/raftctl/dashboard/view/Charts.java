@@ -28,19 +28,22 @@ record Charts(DashboardState state, long refreshMs, Zoom zoom) {
 
     /** Adds a band of charts that takes its share of the spare rows. */
     void add(Layout layout, int rank, List<Series> sideBySide) {
-        add(layout, rank, sideBySide, MIN_ROWS);
+        layout.add(rank, panels(sideBySide)).rows(MIN_ROWS, MIN_ROWS + 1).growing();
     }
 
-    /** With fewer rows than usual, the charts lose their axes. */
-    void add(Layout layout, int rank, List<Series> sideBySide, int minRows) {
-        List<Panel> panels = sideBySide.stream()
+    /** Adds a band that does not grow. If there are few rows, its charts lose their axes. */
+    void addLow(Layout layout, int rank, List<Series> sideBySide) {
+        layout.add(rank, panels(sideBySide)).rows(MIN_ROWS - 1 - BarChart.AXIS_ROWS, MIN_ROWS + 1);
+    }
+
+    private List<Panel> panels(List<Series> sideBySide) {
+        return sideBySide.stream()
                 .map(each -> panel(
                         each,
                         top(sideBySide.stream()
                                 .filter(other -> other.unit() == each.unit())
                                 .toList())))
                 .toList();
-        layout.add(rank, panels).rows(minRows, MIN_ROWS + 1).growing();
     }
 
     private Panel panel(Series series, double top) {

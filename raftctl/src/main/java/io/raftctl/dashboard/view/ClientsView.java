@@ -8,6 +8,8 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.output.Details;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
 import java.util.Comparator;

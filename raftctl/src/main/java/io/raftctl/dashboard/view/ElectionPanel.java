@@ -8,6 +8,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.Campaign;
+import io.raftctl.output.ShortText;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
@@ -173,7 +174,7 @@ final class ElectionPanel {
     }
 
     private Spans line(Glyph glyph, CellStyle style, String voter, String words) {
-        String name = TextBlock.pad(canvas, ShortText.name(canvas, voter, names), names);
+        String name = TextBlock.pad(canvas, canvas.fitName(voter, names), names);
         return Spans.of("  " + canvas.glyph(glyph) + " " + name, style)
                 .add("  " + words, CellStyle.PLAIN);
     }

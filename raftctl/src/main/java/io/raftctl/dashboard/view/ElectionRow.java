@@ -7,6 +7,8 @@ import io.raftctl.events.timeline.ElectionStep;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.Outage;
+import io.raftctl.output.Details;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.text.NameColumn;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.output.ShortText;
 import io.raftd.text.Phrases;
 
 import java.util.List;
@@ -62,8 +63,8 @@ final class ElectionsView implements View<ElectionRow> {
                 GridColumn.<ElectionRow>left(
                                 "LEADER",
                                 0,
-                                row -> ShortText.name(
-                                        canvas, row.change().leaderText(), canvas.columns() / 4))
+                                row -> canvas.fitName(
+                                        row.change().leaderText(), canvas.columns() / 4))
                         .styled(row -> row.change().hasLeader() ? CellStyle.LEADER : CellStyle.BAD),
                 GridColumn.<ElectionRow>rest("WHY", row -> row.change().why()).atLeast(20),
                 GridColumn.<ElectionRow>left(

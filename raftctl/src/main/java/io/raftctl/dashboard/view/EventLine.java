@@ -5,6 +5,7 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.HealedSplit;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.output.Details;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.Comparator;

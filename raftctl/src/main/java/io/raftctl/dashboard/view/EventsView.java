@@ -4,6 +4,7 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.output.ShortText;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ final class EventsView implements View<EventLine> {
                         "TIME", 0, line -> ShortText.clock(line.event().timeMs(), nowMs))
                 .faint());
         columns.add(GridColumn.left(
-                "NODE", 0, line -> ShortText.name(canvas, line.node(), canvas.columns() / 4)));
+                "NODE", 0, line -> canvas.fitName(line.node(), canvas.columns() / 4)));
         if (canvas.columns() >= Canvas.WIDE) {
             columns.add(GridColumn.right(
                     "TERM", 0, line -> String.valueOf(line.event().term())));

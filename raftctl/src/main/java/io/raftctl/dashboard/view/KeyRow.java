@@ -4,6 +4,7 @@ import io.raftctl.dashboard.model.KeyBrowser;
 import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.kv.Branch;
 import io.raftctl.kv.KeyStory;
+import io.raftctl.output.Details;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;

@@ -14,6 +14,7 @@ import io.raftctl.dashboard.model.KeyBrowser;
 import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.kv.Branch;
 import io.raftctl.kv.KeyStory;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
 import java.util.Comparator;

@@ -84,8 +84,7 @@ final class Lanes {
         TimeAxis axis = new TimeAxis(
                 Objects.requireNonNullElse(state.polledMs(), 0L), zoom.spanMs, plot.columns());
         for (int row = 0; row < Math.min(nodes.size(), canvas.rows() - 1); row++) {
-            canvas.put(
-                    0, row, ShortText.name(canvas, nodes.get(row).name(), names), CellStyle.PLAIN);
+            canvas.put(0, row, canvas.fitName(nodes.get(row).name(), names), CellStyle.PLAIN);
             Role[] cells = cells(RoleHistory.of(state, nodes.get(row)), axis);
             for (int i = 0; i < cells.length; i++) {
                 boolean falls = cells[i] == Role.DOWN && i > 0 && cells[i - 1] != Role.DOWN;

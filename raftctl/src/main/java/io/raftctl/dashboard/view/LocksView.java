@@ -12,6 +12,8 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.lock.LockOwner;
 import io.raftctl.lock.LockQueue;
 import io.raftctl.lock.LockSurvey;
+import io.raftctl.output.Details;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.text.ShellWord;
 

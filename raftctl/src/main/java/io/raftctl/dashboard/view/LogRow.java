@@ -7,6 +7,7 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LeaseUpkeep;
 import io.raftctl.log.LogTail;
+import io.raftctl.output.Details;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -11,6 +11,7 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.LogRow.Kind;
 import io.raftctl.dashboard.view.LogRow.NodeEntry;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.Status;
 
@@ -185,9 +186,7 @@ final class LogsView implements View<LogRow> {
         boolean fits = canvas.columns() - MARK_WIDTH * nodes >= MIN_WIDTH_FOR_CALLERS;
         int width = canvas.columns() / 6;
         return GridColumn.left(
-                "BY",
-                fits ? 0 : 1,
-                row -> ShortText.name(canvas, ShortText.orNone(row.by()), width));
+                "BY", fits ? 0 : 1, row -> canvas.fitName(ShortText.orNone(row.by()), width));
     }
 
     private static String what(LogRow row) {

@@ -10,6 +10,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.output.ShortText;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;

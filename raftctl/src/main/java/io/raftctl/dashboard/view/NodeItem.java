@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.NodeActivity;
+import io.raftctl.cluster.NodeFacts;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
@@ -11,18 +13,16 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.diagnosis.Split;
+import io.raftctl.output.Details;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.names.NodeRole;
-import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.LinkProblem;
-import io.raftd.text.Phrases;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * One node as the dashboard shows it. Most methods return the text of a table cell, which is
  * {@code -} if the value is unknown.
  */
-public record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
+public record NodeItem(NodeState nodeState, DashboardState dashboard)
+        implements ViewItem, NodeFacts {
 
     static final List<Order<NodeItem>> ORDERS = List.of(
             new Order<>("name", Comparator.comparing(NodeItem::name)),
@@ -61,7 +62,7 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
             Spans prefix = Spans.of(canvas.glyph(item.glyph()) + " ", item.style())
                     .add(numbered ? "#" + item.number() + " " : "", CellStyle.FAINT);
             return prefix.add(
-                    ShortText.name(canvas, item.name(), width - canvas.width(prefix)),
+                    canvas.fitName(item.name(), width - canvas.width(prefix)),
                     item.style() == CellStyle.GOOD ? CellStyle.PLAIN : item.style());
         });
     }
@@ -89,25 +90,17 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
 
     @Override
     public Details details() {
-        return NodeDetails.of(this);
+        return NodeFacts.super.details();
     }
 
-    String name() {
-        return nodeState.name();
-    }
-
-    NodeView view() {
+    @Override
+    public NodeView view() {
         return nodeState.view();
     }
 
-    ClusterView cluster() {
+    @Override
+    public ClusterView cluster() {
         return Objects.requireNonNull(dashboard.polled(), "a node is known only after a poll");
-    }
-
-    /** Formats a field of the node's status. */
-    String field(Function<Status, @Nullable Object> field) {
-        Status status = nodeState.status();
-        return ShortText.orNone(status == null ? null : field.apply(status));
     }
 
     /** Returns the node's side in a split of the network, such as "A quorum". */
@@ -121,16 +114,8 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
                 + (split.hasQuorum(split.sides().get(side)) ? " quorum" : " minority");
     }
 
-    String role() {
-        return ShortText.orNone(NodeStateText.role(cluster(), view()));
-    }
-
-    /** Returns true if this node is the leader and a quorum confirms its leadership. */
-    boolean isLeader() {
-        return view().equals(cluster().leaderNode());
-    }
-
-    String state() {
+    @Override
+    public String state() {
         Long silentMs = dashboard.silentMs(nodeState);
         if (dashboard.isSilent()) {
             return silentMs == null ? "no answer" : "seen " + ShortText.age(silentMs) + " ago";
@@ -144,6 +129,36 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
                         || view().witness() != null
                 ? NodeStateText.of(cluster(), view())
                 : NodeStateText.unreachable(silentMs);
+    }
+
+    @Override
+    public long nowMs() {
+        return dashboard.nowMs();
+    }
+
+    @Override
+    public @Nullable Long ageMs() {
+        return nodeState.ageMs(nowMs());
+    }
+
+    @Override
+    public @Nullable Number requestsPerSecond() {
+        return Series.requests(this).now(dashboard);
+    }
+
+    @Override
+    public @Nullable NodeActivity activity() {
+        return dashboard.activities().nodes().get(key());
+    }
+
+    String requests() {
+        return Series.Unit.PER_SECOND.value(requestsPerSecond());
+    }
+
+    /** Returns the zone that the node last reported, or null. */
+    @Nullable
+    String zone() {
+        return nodeState.zone();
     }
 
     private boolean isLate() {
@@ -192,34 +207,9 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         return lag == null ? "-" : ShortText.compact(lag);
     }
 
-    /** Returns the time since the leader heard from this follower, or null if that is unknown. */
-    @Nullable
-    Long heardAgoMs() {
-        NodeView.Progress progress = view().progress();
-        return progress == null || isLeader() || !nodeState.isLive()
-                ? null
-                : progress.lastContactMs();
-    }
-
     String heard() {
         Long ms = heardAgoMs();
         return ms == null ? "-" : Text.duration(ms) + " ago";
-    }
-
-    String disk() {
-        return field(status -> {
-            Long bytes = NodeStateText.diskFree(status);
-            return bytes == null ? null : Text.size(bytes);
-        });
-    }
-
-    String fsync() {
-        return field(status ->
-                status.hasForceP99Us() ? ShortText.micros((double) status.getForceP99Us()) : null);
-    }
-
-    String requests() {
-        return Series.Unit.PER_SECOND.value(Series.requests(this).now(dashboard));
     }
 
     /** Returns the round-trip time to a peer, or null if this node reports none. */
@@ -239,43 +229,5 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         String leader = cluster().leader();
         Long us = leader == null ? null : roundTripUs(leader);
         return ShortText.micros(us == null ? null : (Double) us.doubleValue());
-    }
-
-    /** Returns the node's failed peer connections, such as {@code n3: connection refused}. */
-    List<String> problems() {
-        Status status = nodeState.status();
-        return status == null ? List.of() : status.getProblemsList();
-    }
-
-    /**
-     * Returns the element of {@link #problems} that is about the given peer, or null if there is
-     * none.
-     */
-    @Nullable
-    String problemWith(String peer) {
-        return Stream.ofNullable(nodeState.status())
-                .flatMap(status -> WireAdvice.linkProblems(status).stream())
-                .filter(problem -> problem.peer().equals(peer))
-                .map(LinkProblem::toString)
-                .findFirst()
-                .orElse(null);
-    }
-
-    /**
-     * Returns how much of a snapshot the node has received, or null if the node is not receiving a
-     * snapshot.
-     */
-    @Nullable
-    String transfer() {
-        NodeView.Transfer transfer = view().transfer();
-        if (transfer == null || !nodeState.isLive()) {
-            return null;
-        }
-        Long etaMs = transfer.etaMs();
-        return Phrases.sizeOf(transfer.doneBytes(), transfer.totalBytes())
-                + (etaMs == null
-                        ? ""
-                        : ", about " + Phrases.duration(Math.max(1, etaMs / 1000) * 1000)
-                                + " left");
     }
 }

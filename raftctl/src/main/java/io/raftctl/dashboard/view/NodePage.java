@@ -8,6 +8,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.output.Details;
 
 import java.util.List;
 

@@ -2,12 +2,15 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.cluster.LastBackup;
 import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Sparkline;
+import io.raftctl.dashboard.canvas.TimeAxis;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.Split;
-import io.raftctl.diagnosis.ZoneReport;
+import io.raftctl.output.ShortText;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
@@ -25,6 +28,11 @@ final class NodeTable {
     private static final int ROLE_WIDTH = "candidate".length();
     private static final int STATE_WIDTH = "unreachable 4m12s".length();
 
+    private static final int MIN_LAG_CELLS = 8;
+
+    /** The lowest top of the scale of lags. It keeps the few entries in flight flat. */
+    private static final int MIN_LAG_TOP = 50;
+
     private NodeTable() {}
 
     static Panel panel(Canvas canvas, ViewInput<NodeItem> input) {
@@ -37,6 +45,7 @@ final class NodeTable {
                         .atLeast(STATE_WIDTH)
                         .styled(NodeItem::stateStyle),
                 GridColumn.right("LAG", 2, NodeItem::lag).atLeast(4),
+                lagOverTime(canvas, input),
                 GridColumn.right(
                                 canvas.columns() < Canvas.WIDE ? "FSYNC" : "FSYNC P99",
                                 4,
@@ -57,15 +66,15 @@ final class NodeTable {
                         .faint(),
                 GridColumn.<NodeItem>left("ADDRESS", 7, node -> node.view().address())
                         .faint());
-        int zoneWidth = lastWidth(input, Status::getZone);
+        int zoneWidth = input.state().nodes().stream()
+                .mapToInt(node -> node.zone() == null ? 0 : node.zone().length())
+                .max()
+                .orElse(0);
         if (zoneWidth > 0) {
             columns = new ArrayList<>(columns);
             columns.add(
                     1,
-                    GridColumn.<NodeItem>left(
-                                    "ZONE",
-                                    2,
-                                    node -> ShortText.orNone(ZoneReport.zone(node.view())))
+                    GridColumn.<NodeItem>left("ZONE", 2, node -> ShortText.orNone(node.zone()))
                             .atLeast(Math.min(zoneWidth, Grid.maxWidth(canvas))));
         }
         if (Split.of(Objects.requireNonNull(input.state().polled())) != null) {
@@ -73,6 +82,21 @@ final class NodeTable {
             columns.add(1, GridColumn.left("SIDE", 0, NodeItem::side).styled(NodeItem::stateStyle));
         }
         return input.table("Nodes", columns).noted(input.note(summary(canvas, input.state())));
+    }
+
+    /** All followers share one scale, so that the one that falls behind stands out. */
+    private static GridColumn<NodeItem> lagOverTime(Canvas canvas, ViewInput<NodeItem> input) {
+        Charts charts = input.charts();
+        TimeAxis axis = charts.axis(Math.max(MIN_LAG_CELLS, canvas.columns() / 10));
+        double top = Math.max(
+                MIN_LAG_TOP,
+                charts.top(
+                        NodeItem.all(input.state()).stream().map(Series::lags).toList()));
+        return GridColumn.<NodeItem>left(
+                        "OVER " + ShortText.age(axis.spanMs()),
+                        3,
+                        node -> Sparkline.of(canvas, charts.values(Series.lags(node), axis), top))
+                .styled(node -> node.hasWarning() ? CellStyle.WARNING : CellStyle.PLAIN);
     }
 
     /** The width of the last known values, so that the column stays if no node answers. */

@@ -4,8 +4,10 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.diagnosis.ZoneReport;
 import io.raftctl.events.timeline.HealedSplit;
@@ -14,7 +16,10 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * The Overview, which is the dashboard's first tab: the nodes, the problems, the work in progress,
@@ -29,7 +34,6 @@ final class Overview implements View<NodeItem> {
 
     private static final int CHART_ROWS = 4;
 
-    private static final int LOW_CHART_ROWS = 2;
     private static final int EVENT_ROWS = 7;
 
     /** How long the healing of a split is news. */
@@ -54,6 +58,7 @@ final class Overview implements View<NodeItem> {
         Canvas inside = layout.inside();
         layout.add(0, NodeTable.panel(inside, input))
                 .rows(1 + MIN_NODES, 1 + items(state).size());
+        addZones(layout, state);
         ProblemList problems = new ProblemList(state, input.options().mayChange());
         if (!problems.isEmpty()) {
             // Advice gives way to the lanes and the charts, unless there is no room for them
@@ -81,35 +86,30 @@ final class Overview implements View<NodeItem> {
             news.wrap(inside, "", healed.get(healed.size() - 1).detail(), CellStyle.GOOD);
             layout.add(0, Panel.of("The split has healed", news::draw)).rows(news.rows());
         }
-        TextBlock zones = zones(inside, state);
-        if (zones.rows() > 0) {
-            layout.add(1, Panel.of("Zones", zones::draw)).rows(zones.rows());
-        }
         TextBlock work = inProgress(inside, state, input.options().mayChange());
         if (work.rows() > 0) {
             layout.add(1, Panel.of("In progress", work::draw)).rows(work.rows());
         }
         Lanes.add(layout, 2, input);
-        input.charts().add(layout, 3, List.of(Series.WRITES, Series.WRITE_LATENCY), LOW_CHART_ROWS);
+        input.charts().addLow(layout, 3, List.of(Series.WRITES, Series.WRITE_LATENCY));
         layout.add(4, Panel.of("Events", canvas -> RecentEvents.draw(canvas, state)))
                 .rows(2, EVENT_ROWS);
     }
 
-    private static TextBlock zones(Canvas canvas, DashboardState state) {
-        TextBlock block = new TextBlock();
-        if (state.polled() == null) {
-            return block;
+    private static void addZones(Layout layout, DashboardState state) {
+        Map<String, String> zones = new HashMap<>();
+        for (NodeState node : state.nodes()) {
+            if (node.zone() != null) {
+                zones.put(node.key(), node.zone());
+            }
         }
-        ZoneReport report = ZoneReport.of(state.polled());
+        ZoneReport report = ZoneReport.of(
+                Objects.requireNonNull(state.polled()), node -> zones.get(NodeState.key(node)));
         String summary = report.summary();
         if (summary != null) {
-            block.wrap(
-                    canvas,
-                    "",
-                    "The cluster " + summary,
-                    report.survivesAnyLoss() ? CellStyle.PLAIN : CellStyle.WARNING);
+            CellStyle style = report.survivesAnyLoss() ? CellStyle.PLAIN : CellStyle.WARNING;
+            layout.addLine(1, Spans.of("Zones: ", CellStyle.STRONG).add(summary, style));
         }
-        return block;
     }
 
     private static TextBlock inProgress(Canvas canvas, DashboardState state, boolean mayChange) {

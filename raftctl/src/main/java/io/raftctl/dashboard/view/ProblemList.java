@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The panel "Problems" of the dashboard's Overview. It lists the worst problem first, and shows the
- * operator's next step below each problem. It also says what the autopilot does.
+ * operator's next step below each problem. The warnings of {@code doctor} follow. It also says what
+ * the autopilot does.
  */
 final class ProblemList {
     /** The rows for a message, one line of its meaning, and its step. */
@@ -32,7 +33,8 @@ final class ProblemList {
         this.state = state;
         ClusterView view = Objects.requireNonNull(state.polled());
         Assessment findings = Assessment.of(view, mayChange, this::silentMs);
-        problems = findings.causes();
+        problems = Stream.concat(findings.causes().stream(), findings.warnings().stream())
+                .toList();
         List<String> advice =
                 problems.stream().flatMap(problem -> problem.meaning().stream()).toList();
         notes = Stream.concat(

@@ -7,6 +7,7 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.Outage;
+import io.raftctl.output.ShortText;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 
@@ -74,7 +75,7 @@ final class RecentEvents {
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
             canvas.put(0, i, ShortText.utc(row.timeMs, state.nowMs()), CellStyle.FAINT);
-            canvas.put(times + 2, i, ShortText.name(canvas, row.node, names), CellStyle.PLAIN);
+            canvas.put(times + 2, i, canvas.fitName(row.node, names), CellStyle.PLAIN);
             canvas.put(times + names + 4, i, row.text, row.style);
         }
     }
@@ -97,12 +98,16 @@ final class RecentEvents {
                 CellStyle.LEADER);
     }
 
+    /** Returns whether an event only says that all went well. The Events view shows those too. */
+    private static boolean isRoutine(NodeEvent event) {
+        return event.is(EventType.SNAPSHOT_TAKEN) || event.isGrantedAccess();
+    }
+
     /** Of the slow writes of one term, only those with the latest cause get a row. */
     private static List<Row> others(DashboardState state) {
         List<NodeEvent> events = state.events().stream()
                 .filter(event -> !STEPS.contains(event.kind()) || event.blockedMs() != null)
-                // The nodes audit the dashboard's own reads of their logs.
-                .filter(event -> !"log read".equals(event.action()))
+                .filter(event -> !isRoutine(event))
                 .toList();
         Map<String, Row> rows = new LinkedHashMap<>();
         for (EventLine line : EventLine.of(events, state.history().healedSplits())) {

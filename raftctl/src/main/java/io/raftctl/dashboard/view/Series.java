@@ -4,6 +4,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.PerformanceSample;
 import io.raftctl.dashboard.model.PerformanceSample.Speed;
+import io.raftctl.output.ShortText;
 import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Locale;
@@ -71,6 +72,10 @@ record Series(String title, Unit unit, Function<PerformanceSample, @Nullable Num
 
     static Series fsyncs(NodeItem node) {
         return of("Fsync p99, " + node.name(), Unit.MICROSECONDS, node, Speed::fsyncP99Us);
+    }
+
+    static Series lags(NodeItem node) {
+        return of("Lag, " + node.name(), Unit.COUNT, node, Speed::lag);
     }
 
     static Series requests(NodeItem node) {

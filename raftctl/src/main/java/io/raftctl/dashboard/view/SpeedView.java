@@ -8,6 +8,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.output.ShortText;
 
 import java.util.Comparator;
 import java.util.List;

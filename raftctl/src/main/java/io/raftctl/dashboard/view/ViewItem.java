@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.output.Details;
+
 import org.jspecify.annotations.Nullable;
 
 /** A selectable item in a dashboard view, such as a node, an event or a log entry. */

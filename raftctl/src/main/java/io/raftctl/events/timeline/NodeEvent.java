@@ -199,6 +199,11 @@ public record NodeEvent(
         return text("action");
     }
 
+    /** Returns whether this is the audit record of a request that has succeeded. */
+    public boolean isGrantedAccess() {
+        return is(EventType.ACCESS) && "ok".equalsIgnoreCase(text("result"));
+    }
+
     /** Returns the kind of a storage fault, such as {@code no_space}. */
     public @Nullable String storageFault() {
         return text("kind");

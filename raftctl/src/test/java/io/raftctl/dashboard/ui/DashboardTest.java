@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TerminalTextUtils;
+import com.googlecode.lanterna.TextColor;
 import com.googlecode.lanterna.TextColor.ANSI;
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
@@ -304,7 +305,7 @@ class DashboardTest {
     }
 
     @Test
-    void usesOnlyBasicColours() {
+    void usesOnlyBasicColoursAndAGrey() {
         DashboardOptions colored = new DashboardOptions(false, false, true, null, 500, null);
         cluster.silence("n3", "connection refused");
         TestScreen other = new TestScreen(colored, actions, 120, 40).on(cluster.poll());
@@ -317,7 +318,7 @@ class DashboardTest {
                         ANSI.YELLOW,
                         ANSI.RED,
                         ANSI.CYAN,
-                        ANSI.BLACK_BRIGHT);
+                        new TextColor.Indexed(243));
     }
 
     @Test

@@ -10,8 +10,10 @@ import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
+import io.raftd.protocol.Uuids;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -345,9 +347,37 @@ class DialogTest {
         readonly.on(new UiEvent.Answered(
                 new Answer(actions.planned.get(0), true, 0, lines, List.of(), null)));
         assertThat(readonly.text()).contains("line 89.").doesNotContain("line 0.");
+        Action follow = actions.planned.get(0);
+        String[] more =
+                IntStream.range(0, 99).mapToObj(i -> "line " + i + ".").toArray(String[]::new);
+        assertThat(readonly.on(planned(follow, 0, more)).text()).contains("line 98.", "live");
+        assertThat(readonly.type("g").on(planned(follow, 0, more)).text()).contains("line 0.");
         assertThat(readonly.press(KeyType.Escape).type("c").text()).contains("Settings of n1");
         assertThat(actions.planned)
                 .hasExactlyElementsOfTypes(Action.Messages.class, Action.Settings.class);
+    }
+
+    @Test
+    void replaceAsksForTheNewNodeAndTheOldName() {
+        Action replace = new Action.Replace("n3", "n4", "h:1");
+        screen.type("jjXn4").press(KeyType.Tab).type("h:1");
+        screen.press(KeyType.Enter).press(KeyType.Enter).press(KeyType.Enter);
+        assertThat(actions.planned).containsExactly(replace);
+        screen.on(planned(replace, 0, "the plan")).type("n3");
+        assertThat(screen.text()).contains("the plan", "raftctl member replace n3 n4 h:1");
+        screen.press(KeyType.Enter).press(KeyType.Enter);
+        assertThat(actions.performed).containsExactly(replace);
+    }
+
+    @Test
+    void anotherClusterEndsThePlanForTheOldOne() {
+        screen.type("jjR").on(planned(REMOVE, 0, "the plan"));
+        for (String node : List.of("n1", "n2", "n3")) {
+            cluster.change(node, status -> status.setCluster(Uuids.bytes(new UUID(7, 7))));
+        }
+        assertThat(screen.on(cluster.poll()).text())
+                .contains("The nodes now belong to another cluster")
+                .doesNotContain("the plan");
     }
 
     @Test

@@ -76,13 +76,6 @@ class HistoryViewsTest {
     }
 
     @Test
-    void overviewOmitsAuditedLogReads() {
-        cluster.event("n1", "access", 3, "action", "member remove n4", "count", 1L)
-                .event("n1", "access", 3, "action", "log read", "count", 1L);
-        assertThat(screen(120, 40).text()).contains("member remove n4").doesNotContain("log read");
-    }
-
-    @Test
     void electionsListLostQuorum() {
         cluster.event("n1", "quorum_lost", 3, "silent", List.of("n2", "n3"))
                 .event("n1", "stepped_down", 3, "reason", "quorum_lost");

@@ -6,6 +6,7 @@ import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
+import io.raftd.protocol.wire.Incident;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class OverviewTest {
                 .silence("n1", "connection refused")
                 .pass(3000)
                 .poll());
-        assertThat(screen.lines().get(4)).matches("│ ▸ ✖ n1 +- +unreachable 3s +- +- +- +- +│");
+        assertThat(screen.lines().get(4)).matches("│ ▸ ✖ n1 +- +unreachable 3s +- +▁? +- +- +│");
         assertThat(screen.text()).containsOnlyOnce("★").containsPattern("n1 +▇✖·");
         assertThat(screen.press(KeyType.Enter).text())
                 .contains("connection refused")
@@ -44,7 +45,45 @@ class OverviewTest {
                 .change("n3", status -> status.setZone("west"));
         assertThat(screen.on(cluster.poll()).text())
                 .containsPattern("n3 +west +follower")
-                .contains("The cluster cannot lose east; can lose west");
+                .contains("\n  Zones: cannot lose east; can lose west");
+        assertThat(screen.on(cluster.silence("n3", "connection refused").poll()).text())
+                .containsPattern("n3 +west +-")
+                .doesNotContain("unknown");
+    }
+
+    @Test
+    void repeatedFailoversShowWithoutAKey() {
+        for (int term = 1; term <= 5; term++) {
+            Incident.Builder failover = Incident.newBuilder()
+                    .setKind(Incident.Kind.FAILOVER)
+                    .setNode("n2")
+                    .setTerm(term);
+            cluster.change("n1", status -> status.addIncidents(failover));
+        }
+        assertThat(screen.on(cluster.poll()).lines().get(0))
+                .contains("HEALTHY", "1 warning", "leader n1", "can lose 1");
+        assertThat(screen.text()).contains("Problems");
+    }
+
+    @Test
+    void followerThatFellBehindStandsOutAfterItHasCaughtUp() {
+        long last = cluster.status("n1").getLastIndex();
+        for (long lag : new long[] {0, 100, 0}) {
+            cluster.change("n1", status -> status.getPeersBuilder(1).setMatchIndex(last - lag));
+            screen.on(cluster.pass(6000).poll());
+        }
+        assertThat(screen.text()).containsPattern("n3 .*▇").doesNotContainPattern("n2 +foll.*▇");
+    }
+
+    @Test
+    void requestsThatSucceededAreNoNews() {
+        TestScreen large = screen(120, 40);
+        for (String result : new String[] {"OK", "DENIED"}) {
+            cluster.event("n1", "access", 3, "action", "relay to n4", "result", result);
+        }
+        assertThat(large.on(cluster.poll()).text())
+                .contains("relay to n4: denied")
+                .doesNotContain("relay to n4: ok");
     }
 
     @Test

@@ -1,25 +1,22 @@
-package io.raftctl.dashboard.view;
+package io.raftctl.output;
 
-import io.raftctl.dashboard.canvas.Canvas;
-import io.raftctl.dashboard.canvas.Glyph;
-import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats times, latencies and rates compactly for the dashboard's table cells. */
+/** Formats times, latencies and rates compactly for table cells. */
 public final class ShortText {
     private static final String NONE = "-";
 
     private ShortText() {}
 
-    static String orNone(@Nullable Object value) {
+    public static String orNone(@Nullable Object value) {
         String text = value == null ? "" : value.toString();
         return text.isEmpty() ? NONE : text;
     }
 
     /** Formats a UTC time, such as {@code 12:03:04.123}. Adds the date for any day but today. */
-    static String clock(long epochMs, long nowMs) {
+    public static String clock(long epochMs, long nowMs) {
         String time = Text.time(epochMs);
         int t = time.indexOf('T');
         String clock = time.substring(t + 1, time.length() - 1);
@@ -39,39 +36,25 @@ public final class ShortText {
     }
 
     /** Formats a UTC time in whole seconds. Only the clock in the first line has the suffix Z. */
-    static String utc(long epochMs, long nowMs) {
+    public static String utc(long epochMs, long nowMs) {
         return Text.clock(epochMs, nowMs).replace("Z", "");
     }
 
     /** Formats a latency, such as {@code 0.84ms}, {@code 2.1ms} or {@code 1.2s}. */
-    static String micros(@Nullable Double us) {
+    public static String micros(@Nullable Double us) {
         return us == null ? NONE : Phrases.cell(Phrases.latency(Math.round(us)));
     }
 
     /** Formats a number such as {@code 48,210}. */
-    static String grouped(long number) {
+    public static String grouped(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
     /** Formats a number in at most four characters, such as {@code 9999} or {@code 48k}. */
-    static String compact(long number) {
+    public static String compact(long number) {
         if (number < 10_000) {
             return Long.toString(number);
         }
         return number < 1_000_000 ? number / 1000 + "k" : number / 1_000_000 + "M";
-    }
-
-    /** Shortens a node's name in the middle, because similar names tend to differ at the end. */
-    public static String name(Canvas canvas, String name, int width) {
-        String dots = canvas.glyph(Glyph.DOTS);
-        int kept = width - dots.length();
-        if (name.length() <= width || kept < 2) {
-            return canvas.fit(name, width);
-        }
-        return canvas.fit(
-                name.substring(0, kept / 3)
-                        + dots
-                        + name.substring(name.length() - kept + kept / 3),
-                width);
     }
 }

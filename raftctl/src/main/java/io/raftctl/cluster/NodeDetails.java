@@ -1,8 +1,9 @@
-package io.raftctl.dashboard.view;
+package io.raftctl.cluster;
 
-import io.raftctl.clients.NodeActivity;
 import io.raftctl.diagnosis.NodeStateText;
 import io.raftctl.diagnosis.ZoneReport;
+import io.raftctl.output.Details;
+import io.raftctl.output.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.DiskHeadroom;
@@ -18,20 +19,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the fields of a {@link NodePage}, the dashboard's screen with the details of one node. A
- * field without a name is drawn as a blank line between two groups of fields.
- */
+/** Builds the page about one node. A field without a name is a blank line between two groups. */
 final class NodeDetails {
-    private final NodeItem node;
+    private final NodeFacts node;
     private final Details.Builder fields;
 
-    private NodeDetails(NodeItem node) {
+    private NodeDetails(NodeFacts node) {
         this.node = node;
         fields = new Details.Builder("Node " + node.name());
     }
 
-    static Details of(NodeItem node) {
+    static Details of(NodeFacts node) {
         NodeDetails details = new NodeDetails(node);
         details.addIdentity();
         details.addLog();
@@ -52,15 +50,15 @@ final class NodeDetails {
 
     private void addIdentity() {
         fields.put("State", state());
-        putIfKnown(node.nodeState().isLive() ? "Hint" : "Cause", node.view().error());
+        putIfKnown(node.view().isReachable() ? "Hint" : "Cause", node.view().error());
         fields.put("Address", node.view().address()).put("Role", role());
         putIfKnown("Zone", ZoneReport.zone(node.view()));
     }
 
     private String state() {
-        Status status = node.nodeState().status();
-        long nowMs = node.dashboard().nowMs();
-        Long ageMs = node.nodeState().ageMs(nowMs);
+        Status status = node.view().status();
+        long nowMs = node.nowMs();
+        Long ageMs = node.ageMs();
         if (status == null || ageMs == null) {
             return node.state();
         }
@@ -71,7 +69,7 @@ final class NodeDetails {
     }
 
     private String role() {
-        Status status = node.nodeState().status();
+        Status status = node.view().status();
         List<String> parts = new ArrayList<>();
         if (status != null && !node.role().equals("-")) {
             boolean follows = !node.isLeader() && !status.getLeader().isEmpty();
@@ -133,8 +131,14 @@ final class NodeDetails {
                         ? null
                         : new StateSize(s.getStateSize(), s.getStateLimit()));
         fields.put("Fsync p99", node.fsync());
-        put("Load", s -> node.requests() + " reads and writes a second");
-        NodeActivity activity = node.dashboard().activities().nodes().get(node.key());
+        Number requests = node.requestsPerSecond();
+        put(
+                "Load",
+                s -> (requests == null
+                                ? "-"
+                                : ShortText.grouped(Math.round(requests.doubleValue())))
+                        + " reads and writes a second");
+        NodeActivity activity = node.activity();
         if (activity != null) {
             addProcess(activity);
         }
@@ -188,7 +192,7 @@ final class NodeDetails {
                         : Phrases.and(
                                 AlarmText.of(s).stream().map(AlarmText::message).toList()));
         put("Version", Status::getVersion);
-        Status status = node.nodeState().status();
+        Status status = node.view().status();
         if (status != null && status.hasTls()) {
             fields.put(
                     "Certificate",

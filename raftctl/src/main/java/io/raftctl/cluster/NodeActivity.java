@@ -1,4 +1,4 @@
-package io.raftctl.clients;
+package io.raftctl.cluster;
 
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.ActivityRead;
@@ -37,7 +37,8 @@ public record NodeActivity(@Nullable Activity before, Activity now) {
                 : (Double) perSecond(counter.applyAsLong(now) - counter.applyAsLong(before));
     }
 
-    double perSecond(long rise) {
+    /** Returns the rate at which a counter has risen by this much. */
+    public double perSecond(long rise) {
         return before == null
                 ? 0
                 : Math.max(0, rise) * 1000.0 / (now.getUptimeMs() - before.getUptimeMs());

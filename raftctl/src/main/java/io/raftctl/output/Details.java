@@ -1,10 +1,10 @@
-package io.raftctl.dashboard.view;
+package io.raftctl.output;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The content of the dashboard's details popup: a title and a list of named values. */
+/** A page about one thing: a title and a list of named values. */
 public record Details(String title, List<Field> fields) {
     /** A named value. */
     public record Field(String name, String value) {}
@@ -14,29 +14,29 @@ public record Details(String title, List<Field> fields) {
     }
 
     /** Collects the fields in display order. */
-    static final class Builder {
+    public static final class Builder {
         private final String title;
         private final List<Field> fields = new ArrayList<>();
 
-        Builder(String title) {
+        public Builder(String title) {
             this.title = title;
         }
 
         /** Adds a field. A null or empty value is shown as {@code -}. */
-        Builder put(String name, @Nullable Object value) {
+        public Builder put(String name, @Nullable Object value) {
             fields.add(new Field(name, ShortText.orNone(value)));
             return this;
         }
 
         /** Adds a field whose value has any number of lines. */
-        Builder putLines(String name, List<String> lines) {
+        public Builder putLines(String name, List<String> lines) {
             for (int i = 0; i < lines.size(); i++) {
                 fields.add(new Field(i == 0 ? name : "", lines.get(i)));
             }
             return this;
         }
 
-        Details build() {
+        public Details build() {
             return new Details(title, fields);
         }
     }
