@@ -14,6 +14,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.EventsRead;
+import io.raftd.protocol.wire.Incident;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
@@ -57,6 +58,20 @@ class EventJournalTest {
     private static Event.VoteCast cast(long term, VoteReason reason, boolean preVote) {
         return new Event.VoteCast(
                 term, N2, preVote, false, reason, new LeaderContact(N2, 40, false));
+    }
+
+    @Test
+    void aStartRecallsTheTroubleOfEarlierRuns() {
+        journal.record(EventType.STARTED, 1, Map.of());
+        journal.record(EventType.PAUSED, 1, Map.of("pausedMs", 3000));
+        EventJournal next = new EventJournal(
+                N1, server.journal, server.writes::add, Runnable::run, System::currentTimeMillis);
+        next.recall();
+        next.record(EventType.STARTED, 1, Map.of());
+        write();
+        assertThat(next.trouble().before(System.currentTimeMillis()))
+                .extracting(Incident::getKind)
+                .containsExactly(Incident.Kind.PAUSE, Incident.Kind.CRASH);
     }
 
     @Test
