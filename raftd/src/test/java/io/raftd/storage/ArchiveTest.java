@@ -17,9 +17,11 @@ import io.raftd.raft.model.HardState;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.DiskSurvey;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +94,62 @@ class ArchiveTest {
             int from = 1 + random.nextInt(61);
             List<Entry> read = archive.entries(from, 61, random.nextInt(50_000));
             assertThat(read).isNotEmpty().isEqualTo(log.subList(from - 1, from - 1 + read.size()));
+        }
+    }
+
+    @Test
+    void listsTheFilesOnceForManyPages() throws IOException {
+        AtomicInteger listings = new AtomicInteger();
+        storage.close();
+        try (DataFiles files = DiskFiles.open(data, nanos -> {})) {
+            Archive counted = new ArchiveDirectory(countingListings(files, listings));
+            counted.entries(1, 61, 0);
+            int first = listings.get();
+            for (int i = 2; i <= 50; i++) {
+                assertThat(counted.snapshot(31, i, 1)).hasSize(1);
+                assertThat(counted.entries(i, 61, 0)).containsExactly(log.get(i - 1));
+            }
+            assertThat(listings).hasValue(first);
+        }
+        storage = open(Retention.NONE).storage();
+    }
+
+    private static DataFiles countingListings(DataFiles files, AtomicInteger listings) {
+        return (DataFiles) Proxy.newProxyInstance(
+                DataFiles.class.getClassLoader(),
+                new Class<?>[] {DataFiles.class},
+                (proxy, method, arguments) -> {
+                    listings.addAndGet(method.getName().equals("list") ? 1 : 0);
+                    Object result = method.invoke(files, arguments);
+                    return result instanceof DataFiles other
+                            ? countingListings(other, listings)
+                            : result;
+                });
+    }
+
+    @Test
+    void findsFilesThatHaveMovedBetweenTwoPages() throws IOException {
+        List<Entry> more = TestRecords.entries(last(log), 1, 30, 10_000);
+        storage.persist(TestRecords.write(more));
+        assertThat(archive.entries(62, 91, 0)).containsExactly(more.get(0));
+        storage.snapshots().write(PeerSnapshot.point(last(more)), BlobMachine.after(last(more)));
+        storage.snapshots().retain(List.of());
+        storage.compact(last(more).index() + 1);
+
+        assertThat(archive.entries(63, 91, 0)).containsExactly(more.get(1));
+        assertThat(((ArchiveDirectory) archive).takeUnreadableSegment()).isEmpty();
+        assertThat(archive.snapshot(61, 0, 1)).hasSize(1);
+        assertThat(archive.snapshot(91, 0, 1)).hasSize(1);
+    }
+
+    @Test
+    void readsTheEntriesThatHaveReplacedUncommittedOnes() throws IOException {
+        storage.persist(TestRecords.write(TestRecords.entries(last(log), 1, 30, 10_000)));
+        archive.entries(61, 61, 0);
+        List<Entry> others = TestRecords.entries(last(log), 2, 30, 25_000);
+        storage.persist(TestRecords.write(new HardState(2, null), others));
+        for (Entry entry : others) {
+            assertThat(archive.entries(entry.index(), 91, 1 << 20)).startsWith(entry);
         }
     }
 

@@ -46,6 +46,15 @@ public final class ArchiveDirectory implements Archive {
     /** Committed entries never change, so each is read only once for these runs. */
     private final ClockRuns runs = new ClockRuns();
 
+    /**
+     * The listing that the last page was read with. A listing takes longer the more files there
+     * are, so one for each page would make a whole read quadratic.
+     */
+    private Inventory listed = Inventory.EMPTY;
+
+    /** An index that was committed before {@link #listed} was made. */
+    private long listedCommit;
+
     private long nextToScan;
     private final Pins pins = new Pins();
     private final AtomicReference<String> unreadableSegment = new AtomicReference<>("");
@@ -115,7 +124,7 @@ public final class ArchiveDirectory implements Archive {
 
     @Override
     public byte[] snapshot(long index, long offset, int maxBytes) throws IOException {
-        return with((files, found) -> {
+        return withPage(true, 0, (files, found) -> {
             StateFile state = found.snapshots().stream()
                     .filter(each -> each.index() == index && index > 0)
                     .findFirst()
@@ -129,7 +138,10 @@ public final class ArchiveDirectory implements Archive {
 
     @Override
     public List<Entry> entries(long from, long to, int maxBytes) throws IOException {
-        return with((files, found) -> {
+        // A segment with uncommitted entries may have been cut short or extended since.
+        boolean settled = listed.segments().stream()
+                .anyMatch(each -> from <= each.lastIndex() && each.lastIndex() <= listedCommit);
+        return withPage(settled, to, (files, found) -> {
             found.baseOf(from).ifPresent(base -> pins.readLog(base.index(), from));
             return read(files, found, from, to, maxBytes);
         });
@@ -145,7 +157,9 @@ public final class ArchiveDirectory implements Archive {
             return segments.read(
                     files, segment.file(), from, Math.min(to, segment.lastIndex()), maxBytes);
         } catch (StorageFailure unreadable) {
-            unreadableSegment.set(segment.file());
+            if (!hasMoved(unreadable)) {
+                unreadableSegment.set(segment.file());
+            }
             throw unreadable;
         }
     }
@@ -196,6 +210,7 @@ public final class ArchiveDirectory implements Archive {
         // A failed write overrules the plan, because a quota does not show in the free space.
         long spare = lacksRoom.getAsBoolean() ? 0 : disk.archiveLimit();
         Set<Long> pinned = pins.at(wallTimeMs);
+        listed = Inventory.EMPTY;
         try {
             usage = with((files, found) -> {
                 Retention.Plan plan = retention.plan(
@@ -251,18 +266,43 @@ public final class ArchiveDirectory implements Archive {
         T run(DataFiles files, Inventory found) throws IOException;
     }
 
+    /**
+     * Reads a page of one file. It lists the files only if the last listing does not lead to it.
+     *
+     * @param unchanging whether that file is as it was in the last listing, if it is still there
+     * @param committed an index that is committed
+     */
+    private <T> T withPage(boolean unchanging, long committed, Work<T> work) throws IOException {
+        if (unchanging) {
+            try (DataFiles files = directory.forAnotherThread()) {
+                return work.run(files, listed);
+            } catch (NoSuchFileException | StorageFailure e) {
+                if (!hasMoved(e)) {
+                    throw e;
+                }
+            }
+        }
+        return with((files, found) -> {
+            listed = found;
+            listedCommit = committed;
+            return work.run(files, found);
+        });
+    }
+
     /** Closes every file afterwards, because an open file keeps its space even when deleted. */
     private <T> T with(Work<T> work) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try (DataFiles files = directory.forAnotherThread()) {
                 return work.run(files, inventories.read(files));
             } catch (NoSuchFileException | StorageFailure e) {
-                boolean moved = e instanceof NoSuchFileException
-                        || e.getCause() instanceof NoSuchFileException;
-                if (!moved || attempt == ATTEMPTS) {
+                if (!hasMoved(e) || attempt == ATTEMPTS) {
                     throw e;
                 }
             }
         }
+    }
+
+    private static boolean hasMoved(Exception e) {
+        return e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException;
     }
 }

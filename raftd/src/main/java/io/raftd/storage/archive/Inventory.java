@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param useless archived files that a gap or damage separates from the log
  */
 record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String> useless) {
+    static final Inventory EMPTY = new Inventory(List.of(), List.of(), List.of());
+
     /** A log segment. The last index of the active segment is Long.MAX_VALUE. */
     record LogFile(String file, long firstIndex, long lastIndex, long bytes, boolean archived) {}
 
