@@ -87,7 +87,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 }
             }
             Pass planned = new Pass(client);
-            planned.run(file, "Comparing", changes -> {});
+            planned.run(file, "Comparing", batch -> planned.compare(batch, changes -> {}));
             file.checkSizes(client.maxRequest());
             ChangePlan plan = ChangePlan.of(
                     planned.replaced == 0
@@ -99,7 +99,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             if (planned.created + planned.replaced == 0) {
                 globals().output().print("unchanged", planned::json);
             } else if (plan.confirmOrPrint(globals(), dryRun, planned::json)) {
-                Pass done = write(client, file);
+                Pass done = write(client, file, planned.created == planned.keys);
                 globals()
                         .output()
                         .print(
@@ -111,14 +111,15 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private Pass write(ClusterClient client, ImportFile file) {
+    /** {@code allNew} says that the plan found none of the keys, so none can be left out. */
+    private Pass write(ClusterClient client, ImportFile file, boolean allNew) {
         Pass pass = new Pass(client);
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
-            pass.run(file, "Importing", changes -> {
-                pass.revision = pass.requests.write(changes).getRevision();
-                pass.changed = true;
-            });
+            pass.run(
+                    file,
+                    "Importing",
+                    allNew ? pass::create : batch -> pass.compare(batch, pass::write));
             return pass;
         } catch (Failure | IOException e) {
             Failure cause = Thread.currentThread().isInterrupted() && e instanceof IOException
@@ -137,9 +138,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /**
-     * One pass over the file, which compares it with the stored keys and counts the differences.
-     */
+    /** One pass over the file, which counts how it differs from the stored keys. */
     private final class Pass {
         private final ClusterClient client;
         private final KvRequests requests;
@@ -157,12 +156,16 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             requests = new KvRequests(globals(), client);
         }
 
-        void run(ImportFile file, String activity, Consumer<Txn.Builder> changes)
+        void run(ImportFile file, String activity, Consumer<List<Txn.Put>> action)
                 throws IOException {
             try (ProgressReporter progress = globals().progress()) {
                 // The comparison is larger than the write, so it decides what fits.
                 var batches = new WriteBatches<Txn.Put>(client, Pass::comparison, batch -> {
-                    process(batch, changes);
+                    try {
+                        action.accept(batch);
+                    } catch (Failure e) {
+                        throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.get(0)) : e;
+                    }
                     if (file.keys() >= KEYS_FOR_PROGRESS) {
                         progress.show(
                                 keys,
@@ -176,27 +179,41 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
 
         /** Compares a batch and passes on its changes. */
-        private void process(List<Txn.Put> batch, Consumer<Txn.Builder> changes) {
-            try {
-                List<Txn.Op> puts = new ArrayList<>();
-                int missing;
-                if (expectsNewKeys && areAllMissing(batch)) {
-                    batch.forEach(
-                            put -> puts.add(Txn.Op.newBuilder().setPut(put).build()));
-                    missing = batch.size();
-                } else {
-                    missing = compare(batch, puts);
-                }
-                expectsNewKeys = missing == batch.size();
-                if (!puts.isEmpty()) {
-                    changes.accept(WideTxn.of(puts));
-                }
-                keys += batch.size();
-                created += missing;
-                replaced += puts.size() - missing;
-            } catch (Failure e) {
-                throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch.get(0)) : e;
+        void compare(List<Txn.Put> batch, Consumer<List<Txn.Put>> changes) {
+            List<Txn.Put> differing = new ArrayList<>();
+            int missing;
+            if (expectsNewKeys && areAllMissing(batch)) {
+                differing.addAll(batch);
+                missing = batch.size();
+            } else {
+                missing = findDifferences(batch, differing);
             }
+            expectsNewKeys = missing == batch.size();
+            if (!differing.isEmpty()) {
+                changes.accept(differing);
+            }
+            keys += batch.size();
+            created += missing;
+            replaced += differing.size() - missing;
+        }
+
+        /** Writes a whole batch. The results show which keys somebody else has created first. */
+        void create(List<Txn.Put> batch) {
+            long existing = WideTxn.results(write(batch), batch.size()).stream()
+                    .mapToLong(TxnResult.OpResult::getCount)
+                    .sum();
+            keys += batch.size();
+            created += batch.size() - existing;
+            replaced += existing;
+        }
+
+        TxnResult write(List<Txn.Put> puts) {
+            TxnResult result = requests.write(WideTxn.of(puts.stream()
+                    .map(put -> Txn.Op.newBuilder().setPut(put).build())
+                    .toList()));
+            revision = result.getRevision();
+            changed = true;
+            return result;
         }
 
         /** Asks only whether the keys exist, which is far cheaper than sending their values. */
@@ -210,8 +227,8 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                     .noneMatch(group -> group.getTxn().hasFailedCompare());
         }
 
-        /** Adds a put for each key that differs, and returns how many keys do not exist. */
-        private int compare(List<Txn.Put> batch, List<Txn.Op> puts) {
+        /** Collects the keys that differ, and returns how many of them do not exist. */
+        private int findDifferences(List<Txn.Put> batch, List<Txn.Put> differing) {
             TxnResult found = requests.read(
                     WideTxn.of(batch.stream().map(Pass::comparison).toList()));
             revision = found.getRevision();
@@ -220,7 +237,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             for (int i = 0; i < batch.size(); i++) {
                 TxnResult check = results.get(i).getTxn();
                 if (check.hasFailedCompare()) {
-                    puts.add(Txn.Op.newBuilder().setPut(batch.get(i)).build());
+                    differing.add(batch.get(i));
                     missing += check.getFailedCompare() == 0 ? 1 : 0;
                 }
             }

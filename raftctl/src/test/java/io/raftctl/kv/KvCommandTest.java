@@ -365,4 +365,24 @@ class KvCommandTest {
                 .setVersion(3)
                 .build();
     }
+
+    @Test
+    void importOfNewKeysComparesThemOnlyOnce() {
+        Response.Builder response = Response.newBuilder();
+        response.getTxnBuilder()
+                .addResultsBuilder()
+                .setCount(1)
+                .getTxnBuilder()
+                .setFailedCompare(0);
+
+        Result result = answering(OpCase.TXN, Answer.of(response))
+                .stdin("{\"key\":\"a\",\"value\":\"1\"}\n")
+                .run("kv", "import");
+
+        assertThat(requests)
+                .map(each -> each.getTxn().getThen(0).hasPut())
+                .containsExactly(false, true);
+        // The result of the write says that somebody else has created the key meanwhile.
+        assertThat(result.out()).contains("0 created, 1 replaced");
+    }
 }
