@@ -114,7 +114,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
 
     /** Returns what was different. The leases come first, so that no compared key expires. */
     private KeyComparison copy(Set<Long> leases) {
-        leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
+        target.keepLeases(List.copyOf(leases), source::ttlMs);
         LockQueues queues = new LockQueues();
         Set<ByteString> changedQueues = new HashSet<>();
         KeyComparison found =

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyTally;
+import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.CompactionRequest;
@@ -22,9 +23,14 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 
 /** Writes keys and leases to the etcd that is the target of an export. */
 final class ExportTarget {
@@ -63,22 +69,52 @@ final class ExportTarget {
         return changed;
     }
 
-    /** Creates a lease, or renews it if etcd has it from before the move or from an export. */
-    void keepLease(long id, long ttlMs) {
-        long seconds = (ttlMs + 999) / 1000;
-        try {
-            etcd.call(
-                    "Lease/LeaseGrant",
-                    LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(),
-                    LeaseGrantResponse.parser());
-            schedule(id, seconds);
-        } catch (GrpcException e) {
-            if (e.status().code() != RpcCode.FAILED_PRECONDITION) {
+    /** Creates the leases, and renews those that etcd has from before the move or an export. */
+    void keepLeases(List<Long> ids, LongUnaryOperator ttlMs) {
+        for (int i = 0; i < ids.size(); i += ImportedLeases.GRANTS_AT_ONCE) {
+            int end = Math.min(ids.size(), i + ImportedLeases.GRANTS_AT_ONCE);
+            List<LeaseGrantRequest> grants = ids.subList(i, end).stream()
+                    .map(id -> LeaseGrantRequest.newBuilder()
+                            .setID(id)
+                            .setTTL((ttlMs.applyAsLong(id) + 999) / 1000)
+                            .build())
+                    .toList();
+            Set<Long> existing;
+            try {
+                existing = etcd.attempt(member -> grant(member, grants));
+            } catch (GrpcException e) {
                 throw refused(e);
             }
-            renew(id);
+            for (LeaseGrantRequest grant : grants) {
+                if (existing.contains(grant.getID())) {
+                    renew(grant.getID());
+                } else {
+                    schedule(grant.getID(), grant.getTTL());
+                }
+            }
+            renewDueLeases();
         }
-        renewDueLeases();
+    }
+
+    /** Sends the grants together, and returns the ids of the leases that exist already. */
+    private static Set<Long> grant(GrpcClient member, List<LeaseGrantRequest> grants)
+            throws GrpcException, InterruptedException {
+        List<CompletableFuture<LeaseGrantResponse>> calls = grants.stream()
+                .map(grant -> member.callAsync(
+                        "/etcdserverpb.Lease/LeaseGrant", grant, LeaseGrantResponse.parser()))
+                .toList();
+        Set<Long> existing = new HashSet<>();
+        for (int i = 0; i < calls.size(); i++) {
+            try {
+                member.result(calls.get(i));
+            } catch (GrpcException e) {
+                if (e.status().code() != RpcCode.FAILED_PRECONDITION) {
+                    throw e;
+                }
+                existing.add(grants.get(i).getID());
+            }
+        }
+        return existing;
     }
 
     /** Renews the leases that have used a third of their time. */

@@ -19,45 +19,29 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
-import io.raftd.protocol.wire.LeaseOp;
-import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads and writes keys in the raftd cluster that is the target of an import from etcd. This object
- * also creates the leases of the imported keys, and renews those leases until {@link #close} is
- * called.
- */
+/** Reads and writes keys in the raftd cluster that is the target of an import from etcd. */
 final class ImportTarget implements AutoCloseable {
-    /** This many ids fit into a request whatever --max-request is. */
-    private static final int RENEWAL_IDS = 4096;
-
-    private static final long RENEWAL_MS = 400;
-
     private final ClusterClient client;
     private final Store raftd;
     private final KeyRange range;
-    private final Set<Long> leases = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
+    private final ImportedLeases leases;
     private long written;
 
     ImportTarget(ClusterClient client, KeyRange range) {
         this.client = client;
         raftd = Store.besideEtcd(client);
         this.range = range;
+        leases = new ImportedLeases(Store.of(client));
     }
 
     long revision() {
@@ -139,49 +123,8 @@ final class ImportTarget implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates a lease and starts to keep it alive. If an earlier import has already created the
-     * lease, renews it instead.
-     */
-    void keepLease(long id, long ttlMs) {
-        if (leases.contains(id)) {
-            return;
-        }
-        Outcome outcome = Store.of(client)
-                .attempt(LeaseOp.newBuilder()
-                        .setGrant(LeaseOp.Grant.newBuilder().setId(id).setTtlMs(ttlMs)));
-        if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_EXISTS) {
-            outcome = renew(List.of(id));
-        }
-        if (Failure.check(outcome).response().getLeases().getLeasesList().stream()
-                .anyMatch(existing -> existing.getTtlMs() != ttlMs)) {
-            String name = Long.toHexString(id);
-            throw new Failure(ErrorCode.REFUSED, "raftd has a different lease with the id " + name)
-                    .withNext("end the lease on one side: etcdctl lease revoke " + name);
-        }
-        if (leases.isEmpty()) {
-            renewer.scheduleWithFixedDelay(
-                    this::renewAll, RENEWAL_MS, RENEWAL_MS, TimeUnit.MILLISECONDS);
-        }
-        leases.add(id);
-    }
-
-    /**
-     * Renews all leases. Errors are ignored, because the next periodic call tries again. If a lease
-     * expires before then, raftd deletes its keys. The import detects that loss when it compares
-     * raftd with etcd at the end.
-     */
-    private void renewAll() {
-        List<Long> ids = List.copyOf(leases);
-        for (int i = 0; i < ids.size(); i += RENEWAL_IDS) {
-            renew(ids.subList(i, Math.min(ids.size(), i + RENEWAL_IDS)));
-        }
-    }
-
-    private Outcome renew(List<Long> ids) {
-        return Store.of(client)
-                .attempt(
-                        LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
+    ImportedLeases leases() {
+        return leases;
     }
 
     /** Returns the write of a key, on condition that raftd's is not newer than {@code checked}. */
@@ -245,6 +188,6 @@ final class ImportTarget implements AutoCloseable {
 
     @Override
     public void close() {
-        renewer.shutdown();
+        leases.close();
     }
 }

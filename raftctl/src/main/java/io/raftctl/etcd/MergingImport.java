@@ -43,13 +43,14 @@ record MergingImport(
                 // etcd may have gone during the question. That must fail before the first change.
                 source.latest();
                 usersLeftOut.forEach(globals::warn);
-                comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
+                target.leases().keep(comparison.leases, source::ttlMs);
                 if (checked < source.revision()) {
                     notes.addAll(raiseRevision(checked));
                 }
                 copy(checked);
                 globals.invocation().changed();
                 comparison = verify();
+                target.leases().renewAll();
             } else if (!dryRun && checked < source.revision()) {
                 notes.addAll(raiseRevision(checked));
             }

@@ -247,7 +247,8 @@ public final class GrpcClient implements AutoCloseable {
         return headers;
     }
 
-    private <R> R result(CompletableFuture<R> future) throws GrpcException, InterruptedException {
+    /** Waits for the response to a call of {@link #callAsync}, at most for the timeout. */
+    public <R> R result(CompletableFuture<R> future) throws GrpcException, InterruptedException {
         try {
             return future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
