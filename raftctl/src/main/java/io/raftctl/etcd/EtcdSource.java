@@ -1,9 +1,11 @@
 package io.raftctl.etcd;
 
-import com.google.protobuf.ByteString;
+import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
+import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.AuthStatusResponse;
@@ -20,9 +22,13 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.TxnResult;
-
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads the keys of a running etcd. All keys are read at the revision that etcd had when this
@@ -31,11 +37,16 @@ import java.util.Map;
 final class EtcdSource implements KeySource {
     private static final long PAGE_BYTES = 4 << 20;
     private static final long MAX_PAGE_KEYS = 4096;
+    private static final int TTLS_AT_ONCE = 64;
 
     private final EtcdConnection etcd;
     private final KeyRange range;
     private final RangeResponse start;
     private final Map<Long, Long> ttls = new HashMap<>();
+
+    /** The leases of the last page's keys, whose times to live are asked for together. */
+    private final Queue<Long> upcomingLeases = new ArrayDeque<>();
+
     private long pageKeys = 16;
 
     EtcdSource(EtcdConnection etcd, KeyRange range) {
@@ -85,18 +96,41 @@ final class EtcdSource implements KeySource {
 
     @Override
     public long ttlMs(long lease) {
-        return ttls.computeIfAbsent(lease, id -> {
+        if (!ttls.containsKey(lease)) {
+            Set<Long> ids = new HashSet<>(Set.of(lease));
+            while (ids.size() < TTLS_AT_ONCE && !upcomingLeases.isEmpty()) {
+                long next = upcomingLeases.remove();
+                if (!ttls.containsKey(next)) {
+                    ids.add(next);
+                }
+            }
             try {
-                LeaseTimeToLiveResponse response = etcd.call(
-                        "Lease/LeaseTimeToLive",
-                        LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
-                        LeaseTimeToLiveResponse.parser());
-                checkCluster(response.getHeader());
-                return response.getGrantedTTL() * 1000;
+                ttls.putAll(etcd.attempt(member -> askTtls(member, ids)));
             } catch (GrpcException e) {
                 throw refused(e);
             }
-        });
+        }
+        return requireNonNull(ttls.get(lease));
+    }
+
+    private Map<Long, Long> askTtls(GrpcClient member, Set<Long> ids)
+            throws GrpcException, InterruptedException {
+        Map<Long, CompletableFuture<LeaseTimeToLiveResponse>> calls = new HashMap<>();
+        for (long id : ids) {
+            calls.put(
+                    id,
+                    member.callAsync(
+                            "/etcdserverpb.Lease/LeaseTimeToLive",
+                            LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
+                            LeaseTimeToLiveResponse.parser()));
+        }
+        Map<Long, Long> found = new HashMap<>();
+        for (var call : calls.entrySet()) {
+            LeaseTimeToLiveResponse response = member.result(call.getValue());
+            checkCluster(response.getHeader());
+            found.put(call.getKey(), response.getGrantedTTL() * 1000);
+        }
+        return found;
     }
 
     private static RangeResponse countKeys(EtcdConnection etcd, KeyRange range) {
@@ -127,6 +161,11 @@ final class EtcdSource implements KeySource {
                 long fitting = 1 + page.getKvsCount() * PAGE_BYTES / page.getSerializedSize();
                 pageKeys = Math.min(fitting, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
             }
+            upcomingLeases.clear();
+            page.getKvsList().stream()
+                    .map(KeyValuePair::getLease)
+                    .filter(lease -> lease != 0)
+                    .forEach(upcomingLeases::add);
 
             return TxnResult.OpResult.newBuilder()
                     .addAllItems(
