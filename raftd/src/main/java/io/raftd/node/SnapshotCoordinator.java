@@ -2,6 +2,7 @@ package io.raftd.node;
 
 import io.raftd.files.FileProblem;
 import io.raftd.names.SnapshotStep;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input.ReadSnapshot;
 import io.raftd.node.port.Input.TakeSnapshot;
 import io.raftd.node.port.MissingChanges;
@@ -299,11 +300,8 @@ final class SnapshotCoordinator {
     private void captureIfDue() {
         Snapshot newest = raft.snapshot();
         long newestBytes = newest == null ? 0 : newest.bytes();
-        // A transfer would have to wait for the write.
         boolean due = schedule.isDue(newestBytes)
-                || schedule.isOpportune(newestBytes, turnAt)
-                        && raft.snapshotsInUse().isEmpty()
-                        && !receiver.isReceiving();
+                || schedule.isOpportune(newestBytes, turnAt) && canAffordEarlySnapshot();
         boolean wanted = taking == null
                 && next == null
                 && !machine.isLoading()
@@ -312,6 +310,14 @@ final class SnapshotCoordinator {
         if (wanted && !postponed) {
             next = view();
         }
+    }
+
+    /** A transfer would wait for the write, and on a tight disk, so would the clients' writes. */
+    private boolean canAffordEarlySnapshot() {
+        DiskPlan disk = ports.space().plan(machine.state().storedBytes());
+        return raft.snapshotsInUse().isEmpty()
+                && !receiver.isReceiving()
+                && disk.nextSnapshotBytes() + disk.reserve() <= disk.freeBytes();
     }
 
     /** Returns whether damage, a forced install or lack of room calls for a new snapshot. */

@@ -48,6 +48,8 @@ final class ManualPorts {
     /** Whether the storage reports a full disk. */
     boolean full;
 
+    DiskPlan plan = DiskPlan.UNMEASURED;
+
     Ports ports(SnapshotStore snapshots, StateMachine machine) {
         RecordingStorage storage = new RecordingStorage();
         return new Ports(
@@ -178,7 +180,7 @@ final class ManualPorts {
 
         @Override
         public DiskPlan plan(long snapshotBytes) {
-            return DiskPlan.UNMEASURED;
+            return plan;
         }
     }
 

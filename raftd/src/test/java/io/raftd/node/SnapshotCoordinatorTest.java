@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.capacity.work.Quota;
+import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
@@ -279,6 +280,28 @@ class SnapshotCoordinatorTest {
         background();
         assertThat(snapshots.retained).containsExactly(reply.snapshot);
         assertThat(coordinator.deletionProblem()).isNull();
+    }
+
+    @Test
+    void quietNodeTakesNoEarlySnapshotThatWouldFillItsDisk() {
+        Entry entry = second();
+        n1.step(append(entry, 2));
+        turns();
+        persist();
+        for (int i = 0; i < 300_000; i++) {
+            coordinator.applied(entry);
+        }
+        DiskPlan.Usage used = new DiskPlan.Usage(80 << 20, 0, 0, 0, 0, 0);
+        ports.plan = new DiskPlan(45 << 20, used, 70 << 20);
+        time += 60 * SECOND;
+        turns();
+        background();
+        assertThat(snapshots.written).isEmpty();
+
+        ports.plan = new DiskPlan(500 << 20, used, 70 << 20);
+        turns();
+        background();
+        assertThat(snapshots.written).hasSize(1);
     }
 
     @Test
