@@ -74,7 +74,7 @@ public final class TransferWatch {
         }
         NodeView leader = view.leaderNode();
         Status sender = leader == null ? null : leader.status();
-        if (sender != null && sender.getSnapshotWorkHoldsUpPeers()) {
+        if (sender != null && sender.hasSnapshotWork() && !sender.getSnapshotWorkDelaysNoPeer()) {
             return Activity.of(sender.getNode(), sender.getSnapshotWork());
         }
         NodeView.Transfer bytes = member.transfer();

@@ -140,9 +140,10 @@ class SnapshotInstallCommandTest {
         assertThat(result.json().get("installed").isJsonNull()).isTrue();
     }
 
+    /** A leader of 1.4.0 says nothing about it, which reads as false. */
     @ParameterizedTest
-    @CsvSource({"true, 0", "false, 5"})
-    void leadersOwnSnapshotCountsOnlyIfTheTransferWaitsForIt(boolean waits, int exit) {
+    @CsvSource({"false, 0", "true, 5"})
+    void leadersOwnSnapshotCountsUnlessItDelaysNoPeer(boolean delaysNoPeer, int exit) {
         AtomicLong written = new AtomicLong();
         reporting(status -> {
             if (!status.getNode().equals("n1")) {
@@ -151,7 +152,7 @@ class SnapshotInstallCommandTest {
             if (written.incrementAndGet() == 12) {
                 cluster.lag(cluster.node(3), 10);
             }
-            return status.setSnapshotWorkHoldsUpPeers(waits)
+            return status.setSnapshotWorkDelaysNoPeer(delaysNoPeer)
                     .setSnapshotWork(SnapshotTransfer.newBuilder()
                             .setKind("writing")
                             .setDoneBytes(written.get()));

@@ -237,6 +237,10 @@ class RequestDispatcherTest {
                         "damage",
                         "snapshot_damage",
                         "snapshot_work",
+                        "snapshot_work_delays_no_peer",
+                        "transfer_report",
+                        "incidents",
+                        "needs_restart",
                         "staging",
                         "archive",
                         "uptime_ms");

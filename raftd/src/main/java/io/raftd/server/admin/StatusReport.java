@@ -387,7 +387,7 @@ public final class StatusReport {
         }
         if (snapshots.work() != null) {
             status.setSnapshotWork(pass(snapshots.work()))
-                    .setSnapshotWorkHoldsUpPeers(snapshots.holdsUpPeers());
+                    .setSnapshotWorkDelaysNoPeer(!snapshots.holdsUpPeers());
         }
         NodeStatus.TransferReport report = snapshots.report();
         boolean installed = report != null && report.result() == TransferResult.INSTALLED;
