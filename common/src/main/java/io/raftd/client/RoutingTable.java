@@ -616,6 +616,8 @@ final class RoutingTable {
         for (Peer peer : peers.values()) {
             if (peer.state == LinkState.OPEN
                     && !isForeign(peer)
+                    // A new client would not find a member at an address that it no longer has.
+                    && (!follows() || choice.isGiven(peer.endpoint))
                     && peer.leadsTo(member.getNode(), member.getDisk())) {
                 peer.address = member.getAddress();
                 return peer;
