@@ -43,7 +43,8 @@ public final class ClusterMemory {
 
     /**
      * Works like {@link #following}, for a client whose findings the user sees. Later clients of
-     * this memory use the cluster that it has last found at the configured endpoints.
+     * this memory use the cluster that it has last found at the configured endpoints. While these
+     * lead to two clusters, those clients start as new ones do.
      */
     public ClusterMemory steering() {
         ClusterMemory memory = following();
@@ -87,7 +88,12 @@ public final class ClusterMemory {
     }
 
     private synchronized void steer(RoutingTable routes) {
-        if (routes.cluster().equals(cluster)) {
+        if (routes.ambiguity() != null) {
+            // The view may show either cluster, so a command must not take one for granted.
+            cluster = ByteString.EMPTY;
+            members = List.of();
+            strict = true;
+        } else if (routes.cluster().equals(cluster)) {
             store(routes);
         } else if (routes.isAtEndpoints()) {
             // The first write to another cluster is checked as that of a new command is.

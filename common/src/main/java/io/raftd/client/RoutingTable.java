@@ -368,9 +368,9 @@ final class RoutingTable {
         return choice.follows();
     }
 
-    /** Returns whether the configured endpoints lead to the chosen cluster beyond doubt. */
+    /** Returns whether the configured endpoints lead to the chosen cluster. */
     boolean isAtEndpoints() {
-        return choice.isAtEndpoints() && !choice.isAmbiguous();
+        return choice.isAtEndpoints();
     }
 
     /** See {@link ClusterMemory#strict}. */

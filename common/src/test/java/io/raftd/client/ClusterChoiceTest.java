@@ -238,6 +238,24 @@ class ClusterChoiceTest {
         assertThat(next.isStrict()).isTrue();
     }
 
+    /** The view then shows the cluster with the most nodes, which need not be the former one. */
+    @Test
+    void commandsAreRefusedWhileTheViewFindsTwoClusters() {
+        ClusterMemory commands = new ClusterMemory();
+        ClusterMemory view = commands.steering();
+        RoutingTable table = view.newRoutingTable(List.of(A, B), ByteString.EMPTY, 1);
+        table.opened(A, welcome(REAL, "a", "a"), now);
+        view.remember(table);
+        table.opened(B, welcome(OTHER, "b", "b", "c"), now);
+        view.remember(table);
+
+        RoutingTable next = commands.newRoutingTable(List.of(A, B), ByteString.EMPTY, 1);
+        next.opened(A, welcome(REAL, "a", "a"), now);
+        next.opened(B, welcome(OTHER, "b", "b", "c"), now);
+        request = new RetryingRequest(next, RetryPolicy.WRITE, null, now, TIMEOUT);
+        expectEnd(ErrorCode.MISMATCH);
+    }
+
     private void open(Endpoint endpoint, ByteString cluster, String node, String... members) {
         routes.opened(endpoint, welcome(cluster, node, members), now);
     }
