@@ -144,9 +144,7 @@ final class TroubleCheck implements Rule {
     private static Finding failovers(List<Report> failovers, List<Report> reports) {
         Map<String, Long> losses = failovers.stream()
                 .collect(Collectors.groupingBy(
-                        report -> loss(report.incident, reports),
-                        TreeMap::new,
-                        Collectors.counting()));
+                        report -> loss(report, reports), TreeMap::new, Collectors.counting()));
         List<String> causes = new ArrayList<>();
         losses.forEach(
                 (loss, times) -> causes.add(times == 1 ? loss : loss + " (" + times + " times)"));
@@ -162,10 +160,14 @@ final class TroubleCheck implements Rule {
     }
 
     /** Says how the leader was lost, by its own measurement or else by that of its successor. */
-    private static String loss(Incident failover, List<Report> reports) {
+    private static String loss(Report report, List<Report> reports) {
+        Incident failover = report.incident;
         String node = failover.getNode();
         if (coincides(failover, about(node, reports, Incident.Kind.PAUSE))) {
             return node + " was paused";
+        }
+        if (node.equals(report.by)) {
+            return node + " had to be elected again";
         }
         return node + (failover.getGone() ? " went down" : " fell silent");
     }

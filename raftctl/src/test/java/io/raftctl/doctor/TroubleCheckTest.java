@@ -52,6 +52,14 @@ class TroubleCheckTest {
     }
 
     @Test
+    void aLeaderThatSucceedsItselfIsNotSaidToFallSilent() {
+        report("n1", Kind.FAILOVER, "n1", 4);
+        assertThat(Steps.labelled(
+                        fixture.finding(FindingCode.UNSTABLE_LEADERSHIP).steps()))
+                .contains("n1 had to be elected again (4 times).");
+    }
+
+    @Test
     void fewIncidentsAreNoTrouble() {
         report("n1", Kind.FAILOVER, "n2", 3);
         report("n2", Kind.CRASH, "n2", 2);

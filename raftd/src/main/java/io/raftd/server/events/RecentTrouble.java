@@ -25,6 +25,9 @@ public final class RecentTrouble {
     /** Whether the latest run of the node has not begun a stop. */
     private boolean running;
 
+    /** Whether the latest run of the node has won an election. */
+    private boolean hasLed;
+
     private boolean hasEvents;
 
     /** Takes the events of the journal, oldest first, including those of earlier runs. */
@@ -42,6 +45,7 @@ public final class RecentTrouble {
                     add(event.getTimeMs(), incident.setKind(Incident.Kind.CRASH));
                 }
                 running = true;
+                hasLed = false;
             }
             case STOPPING, REMOVED -> {
                 running = false;
@@ -53,7 +57,10 @@ public final class RecentTrouble {
                         incident.setKind(Incident.Kind.PAUSE)
                                 .setDurationMs(field(event, "pausedMs").getNumber()));
             case LEADER_ELECTED -> {
-                String lost = field(event, "heard").getText();
+                // A leader that has stepped down and heard of no other succeeds itself.
+                String heard = field(event, "heard").getText();
+                String lost = heard.isEmpty() && hasLed ? event.getNode() : heard;
+                hasLed = true;
                 if (!lost.isEmpty() && !field(event, "transfer").getFlag()) {
                     add(
                             event.getTimeMs(),

@@ -60,6 +60,23 @@ class RecentTroubleTest {
     }
 
     @Test
+    void aLeaderThatHasToWinAgainHasFailedToo() {
+        for (int run = 0; run < 2; run++) {
+            event(EventType.STARTED, Map.of());
+            event(EventType.LEADER_ELECTED, Map.of("transfer", false));
+            event(EventType.STOPPING, Map.of());
+        }
+        event(EventType.STARTED, Map.of());
+        event(EventType.LEADER_ELECTED, Map.of("transfer", false));
+        assertThat(kinds()).doesNotContain(Kind.FAILOVER);
+        event(EventType.LEADER_ELECTED, Map.of("transfer", false));
+        assertThat(trouble.before(nowMs))
+                .filteredOn(incident -> incident.getKind() == Kind.FAILOVER)
+                .extracting(Incident::getNode)
+                .containsExactly("n1");
+    }
+
+    @Test
     void anIncidentEndsAfterTenMinutesEvenIfTheClockJumps() {
         event(EventType.PAUSED, Map.of("pausedMs", 3000));
         nowMs += 3_600_000;
