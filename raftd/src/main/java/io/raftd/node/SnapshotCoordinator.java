@@ -2,7 +2,6 @@ package io.raftd.node;
 
 import io.raftd.files.FileProblem;
 import io.raftd.names.SnapshotStep;
-import io.raftd.node.port.DiskPlan;
 import io.raftd.node.port.Input.ReadSnapshot;
 import io.raftd.node.port.Input.TakeSnapshot;
 import io.raftd.node.port.MissingChanges;
@@ -312,12 +311,11 @@ final class SnapshotCoordinator {
         }
     }
 
-    /** A transfer would wait for the write, and on a tight disk, so would the clients' writes. */
+    /** A transfer would have to wait for the write. */
     private boolean canAffordEarlySnapshot() {
-        DiskPlan disk = ports.space().plan(machine.state().storedBytes());
         return raft.snapshotsInUse().isEmpty()
                 && !receiver.isReceiving()
-                && disk.nextSnapshotBytes() + disk.reserve() <= disk.freeBytes();
+                && ports.space().plan(machine.state().storedBytes()).affordsExtraSnapshot();
     }
 
     /** Returns whether damage, a forced install or lack of room calls for a new snapshot. */

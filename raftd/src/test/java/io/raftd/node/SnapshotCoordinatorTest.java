@@ -283,7 +283,7 @@ class SnapshotCoordinatorTest {
     }
 
     @Test
-    void quietNodeTakesNoEarlySnapshotThatWouldFillItsDisk() {
+    void quietNodeTakesNoEarlySnapshotThatItsDiskOrItsArchiveCannotHold() {
         Entry entry = second();
         n1.step(append(entry, 2));
         turns();
@@ -292,11 +292,13 @@ class SnapshotCoordinatorTest {
             coordinator.applied(entry);
         }
         DiskPlan.Usage used = new DiskPlan.Usage(80 << 20, 0, 0, 0, 0, 0);
-        ports.plan = new DiskPlan(45 << 20, used, 70 << 20);
         time += 60 * SECOND;
-        turns();
-        background();
-        assertThat(snapshots.written).isEmpty();
+        for (int freeMib : List.of(45, 300)) {
+            ports.plan = new DiskPlan((long) freeMib << 20, used, 70 << 20);
+            turns();
+            background();
+            assertThat(snapshots.written).as("with %d MiB free", freeMib).isEmpty();
+        }
 
         ports.plan = new DiskPlan(500 << 20, used, 70 << 20);
         turns();

@@ -136,6 +136,15 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
         return Math.max(SMALL_ARCHIVE_BYTES, (freeBytes + used.archive) / 4);
     }
 
+    /**
+     * Returns whether a snapshot that is not due does no harm. It must leave the reserve free, and
+     * the archive must have room for what it replaces, or the latest writes could not be undone.
+     */
+    public boolean affordsExtraSnapshot() {
+        return nextSnapshotBytes + reserve() <= freeBytes
+                && used.snapshot + used.log <= Math.min(archiveLimit(), archiveShare());
+    }
+
     /** Returns whether superseded files may stay. They go if only they make the room too small. */
     public boolean keepsSuperseded() {
         return room() - used.superseded >= neededRoom() || room() < neededRoom();
