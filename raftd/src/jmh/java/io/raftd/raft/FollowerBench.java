@@ -75,6 +75,8 @@ public class FollowerBench {
                     prev.index(),
                     0,
                     0,
+                    0,
+                    null,
                     chain.add(Batches.command(), batch)));
         }
         begin();

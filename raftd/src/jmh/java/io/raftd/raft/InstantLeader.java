@@ -77,7 +77,14 @@ final class InstantLeader {
     private static Message answer(Message m) {
         if (m instanceof AppendEntries a) {
             long match = a.prevIndex() + a.entries().size();
-            return new AppendReply(a.to(), a.from(), a.term(), match, a.round());
+            return new AppendReply(
+                    a.to(),
+                    a.from(),
+                    a.term(),
+                    match,
+                    a.round(),
+                    false,
+                    AppendReply.DEFAULT_PRIORITY);
         }
         if (m instanceof PreVote p) {
             return new PreVoteReply(p.to(), p.from(), p.term() - 1, p.term(), VoteReason.GRANTED);

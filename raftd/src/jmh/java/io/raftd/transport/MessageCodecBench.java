@@ -52,6 +52,8 @@ public class MessageCodecBench {
                 ThreeVoters.GENESIS.index(),
                 0,
                 0,
+                0,
+                null,
                 new EntryChain().add(Batches.command(), ENTRIES));
         out = PooledByteBufAllocator.DEFAULT.directBuffer(64 << 10);
         frame = Objects.requireNonNull(Frame.decode(encode().nioBuffer(), FrameLimits.PEER));
