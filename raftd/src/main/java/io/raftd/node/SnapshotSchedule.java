@@ -4,11 +4,14 @@ import io.raftd.raft.model.Entry;
 
 /** Counts the entries since a node's last snapshot, and says when the next one is due. */
 final class SnapshotSchedule {
-    /** A node is quiet once it has taken this long, in ns, for either of the amounts below. */
-    private static final long QUIET_TIME = 10_000_000_000L;
+    /**
+     * A node is quiet once it has taken this long, in ns, for either of the amounts below. After a
+     * shorter time, the snapshot would often delay the next step of whoever has written the data.
+     */
+    private static final long QUIET_TIME = 30_000_000_000L;
 
-    private static final long QUIET_ENTRIES = 1000;
-    private static final long QUIET_BYTES = 1 << 20;
+    private static final long QUIET_ENTRIES = 3000;
+    private static final long QUIET_BYTES = 3 << 20;
 
     private final SnapshotPolicy policy;
     private long entries;

@@ -32,6 +32,8 @@ class SnapshotScheduleTest {
     void longLogIsCoveredOnceTheLoadIsLight() {
         apply(300_000, 1000);
         assertThat(schedule.isOpportune(0, now)).isFalse();
+        apply(400, 20);
+        assertThat(schedule.isOpportune(0, now)).isFalse();
         apply(220, 20);
         assertThat(schedule.isDue(0)).isFalse();
         assertThat(schedule.isOpportune(0, now)).isTrue();
