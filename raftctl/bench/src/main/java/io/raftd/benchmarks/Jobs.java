@@ -31,6 +31,7 @@ final class Jobs {
     /** etcd refuses a new member until all others have been connected for 5 s. */
     private static final Duration CONNECTED = Duration.ofSeconds(6);
 
+    /** The idle time before the second addition, in which a system may take a snapshot. */
     private static final Duration QUIET = Duration.ofMinutes(1);
 
     private static final int ADDED = Subject.NODES;
