@@ -5,7 +5,6 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.LogTail;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
-import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.Segment.Slot;
@@ -25,11 +24,8 @@ import org.jspecify.annotations.Nullable;
  * {@link FsyncMark}, which proves that the earlier records are durable. The mark is omitted if the
  * log already ends with a mark or with the header of a new segment.
  *
- * <p>The log preallocates space by writing zeros, a fixed number of bytes (one step) at a time. The
- * fsync of a batch then has no file metadata to write. When another step does not fit on the disk,
- * the log reports itself as full. Pending writes can still use the space already preallocated.
- * Large batches go without zeros. A ballast file then holds that space for them. A batch that still
- * does not fit is taken back, and can be repeated.
+ * <p>A {@link LogReserve} keeps disk space for the next batches. A batch that still does not fit is
+ * taken back, and can be repeated.
  */
 public final class SegmentedLog {
 
@@ -39,22 +35,12 @@ public final class SegmentedLog {
     private static final int BATCH = 256 << 10;
     private static final int MAX_AHEAD = 4 << 20;
 
-    /** The average size of a batch from which the log writes no more zeros ahead. */
-    private static final int SMALL_BATCH = 8 << 10;
-
     private final FailStopFiles disk;
     private final UUID cluster;
     private final long segmentSize;
     private final Supplier<UUID> uuids;
     private final List<Segment> segments;
-
-    /**
-     * How many bytes to keep preallocated after the tail (the end of the active segment's data).
-     * The preallocated space grows by {@link #step} bytes at a time.
-     */
-    private final long ahead;
-
-    private final long step;
+    private final LogReserve reserve;
 
     /** Buffers bytes that are not yet written. The active segment's tail already includes them. */
     private final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH);
@@ -65,16 +51,7 @@ public final class SegmentedLog {
      */
     private boolean endsWithMark;
 
-    /** A moving average of the size of the last batches. */
-    private long averageBatch;
-
     private long segmentLimit = Long.MAX_VALUE;
-    private boolean full;
-
-    /** Whether the last write was taken back. The next is tried only if it seems to fit. */
-    private boolean refused;
-
-    private long freeBytes;
     private List<LogUsage.Segment> sealed = List.of();
 
     public SegmentedLog(
@@ -88,15 +65,13 @@ public final class SegmentedLog {
         this.segmentSize = segmentSize;
         this.uuids = uuids;
         this.segments = segments;
-        this.ahead = aheadBytes(segmentSize);
-        this.step = ahead / 4;
-        this.freeBytes = disk.freeBytes();
+        this.reserve = new LogReserve(disk, aheadBytes(segmentSize));
         segmentsChanged();
     }
 
     /** Returns how much space a new segment takes at once. */
     public static long newSegmentBytes(long segmentSize) {
-        return SegmentHeader.BYTES + aheadBytes(segmentSize) / 4;
+        return SegmentHeader.BYTES + aheadBytes(segmentSize) / LogReserve.STEPS;
     }
 
     /** Returns how much space a log with segments of this size wants for its next entries. */
@@ -142,14 +117,13 @@ public final class SegmentedLog {
     }
 
     private void begin(@Nullable Segment first) {
+        reserve.setFull(first == null);
         if (first == null) {
-            full = true;
             throw FailStopFiles.noSpace(DirectoryLayout.LOG);
         }
         segments.clear();
         segments.add(first);
         endsWithMark = true;
-        full = false;
         segmentsChanged();
     }
 
@@ -168,19 +142,12 @@ public final class SegmentedLog {
         if (first < active().nextIndex()) {
             cut(first);
         }
-        // A full log needs as much as an idle one, or each write would end its alarm.
-        long needed = full ? ahead : ahead / 2;
+        long needed = reserve.neededAfterBatch();
         long bytes = missing.stream().mapToLong(Entry::length).sum();
         writeOrTakeBack(bytes, () -> writeBatch(missing));
         disk.fsync(active().file());
         endsWithMark = false;
-        averageBatch += (bytes - averageBatch) / 8;
-        if (bytes < step / 16 && averageBatch < SMALL_BATCH) {
-            keepAhead(needed);
-            freeBytes = disk.freeBytes();
-        } else {
-            checkFreeSpace(needed);
-        }
+        reserve.refillAfterBatch(active(), bytes, needed);
     }
 
     /** Returns how many of the entries an earlier attempt has left at the end of the log. */
@@ -214,7 +181,7 @@ public final class SegmentedLog {
             }
             if (segment.tail() + entry.length() > Math.min(segmentSize, segmentLimit)
                     && !segment.isEmpty()
-                    && !full) {
+                    && !reserve.isFull()) {
                 segment = roll();
             }
             segment.add(entry, segment.tail());
@@ -226,17 +193,12 @@ public final class SegmentedLog {
     /** Writes at the tail. If the disk is full, only the segments that were completed stay. */
     private void writeOrTakeBack(long bytes, Runnable writing) {
         Segment first = active();
-        if (refused) {
-            freeBytes = disk.freeBytes();
-            if (reserved() + freeBytes < bytes) {
-                throw FailStopFiles.noSpace(first.file());
-            }
-        }
+        reserve.beforeWrite(first, bytes);
         Slot start = first.end();
         boolean marked = endsWithMark;
         try {
             writing.run();
-            refused = false;
+            reserve.written();
         } catch (StorageFailure failure) {
             if (failure.isFull()) {
                 batch.clear();
@@ -244,8 +206,7 @@ public final class SegmentedLog {
                                 disk,
                                 active() == first ? start : active().header().start());
                 endsWithMark = marked || active() != first;
-                refused = true;
-                full = true;
+                reserve.takenBack();
             }
             throw failure;
         }
@@ -304,7 +265,7 @@ public final class SegmentedLog {
         disk.fsync(last.file());
         @Nullable Segment next = createSegment(last.end(), false);
         if (next == null) {
-            full = true;
+            reserve.setFull(true);
             return last;
         }
         disk.truncate(last.file(), last.tail());
@@ -392,7 +353,7 @@ public final class SegmentedLog {
             disk.fsyncDirectory(DirectoryLayout.LOG);
             segments.remove(0);
         }
-        freeBytes = disk.freeBytes();
+        reserve.measure();
         segmentsChanged();
     }
 
@@ -476,8 +437,7 @@ public final class SegmentedLog {
      */
     public void idle() {
         boolean marked = leaveMark();
-        boolean zeroed = keepAhead(ahead);
-        freeBytes = disk.freeBytes();
+        boolean zeroed = reserve.refill(active());
         if (marked || zeroed) {
             disk.fsync(active().file());
         }
@@ -504,65 +464,6 @@ public final class SegmentedLog {
             }
             return false;
         }
-    }
-
-    /**
-     * Preallocates one step if fewer than {@code enough} preallocated bytes are left. Returns
-     * whether space was added.
-     *
-     * <p>Some file systems do not reserve space when zeros are written. On those file systems, the
-     * log counts as full while the disk has fewer than {@link #ahead} bytes free.
-     */
-    private boolean keepAhead(long enough) {
-        Segment segment = active();
-        full = !disk.reservesRoom() && disk.freeBytes() < ahead;
-        if (full || segment.allocated() - segment.tail() >= enough) {
-            return false;
-        }
-        long to = segment.allocated() + step;
-        full = !disk.tryZero(segment.file(), segment.allocated(), to);
-        if (!full) {
-            segment.allocate(to);
-        }
-        return !full;
-    }
-
-    /**
-     * Checks the free space instead of preallocating. Preallocation writes every byte twice, first
-     * as a zero. For large batches, this extra work outweighs the faster fsync.
-     */
-    private void checkFreeSpace(long needed) {
-        freeBytes = disk.freeBytes();
-        full = reserved() + freeBytes < needed || !keepBallast();
-    }
-
-    /**
-     * Writes the ballast if the zeros run short, unless it is there. Returns false if it does not
-     * fit. A write that finds the disk full deletes it.
-     */
-    private boolean keepBallast() {
-        if (!disk.reservesRoom() || reserved() >= ahead / 2) {
-            return true;
-        }
-        String file = DirectoryLayout.BALLAST;
-        DataFiles.Stat found = disk.stat(file);
-        if (found != null && found.size() >= ahead / 2) {
-            return true;
-        }
-        boolean fits = disk.tryCreate(file) && disk.tryZero(file, 0, ahead / 2);
-        if (fits) {
-            // A file system sets the space aside at the write, so no entry need wait for an fsync.
-            disk.release(file);
-        } else {
-            disk.delete(file);
-        }
-        freeBytes = disk.freeBytes();
-        return fits;
-    }
-
-    /** Returns the number of bytes that can be appended even if the disk fills up. */
-    private long reserved() {
-        return disk.reservesRoom() ? active().allocated() - active().tail() : 0;
     }
 
     /** Has the next check read the whole of a file, if that is part of this log. */
@@ -626,7 +527,12 @@ public final class SegmentedLog {
     }
 
     public LogUsage stats() {
-        return new LogUsage(sealed, active().stats(), freeBytes, full, reserved());
+        return new LogUsage(
+                sealed,
+                active().stats(),
+                reserve.freeBytes(),
+                reserve.isFull(),
+                reserve.preallocated(active()));
     }
 
     private Segment active() {
