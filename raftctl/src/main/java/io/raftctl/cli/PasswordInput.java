@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class PasswordInput {
     /** A standard input that owns the terminal, and therefore has to ask by itself. */
     public interface Editor {
+        boolean canHide();
+
         /** Reads a line without showing it. */
         String readHidden(String question) throws InterruptedIOException;
     }
@@ -72,7 +74,7 @@ public final class PasswordInput {
         }
         String safe = TerminalText.escape(question);
         try {
-            String answer = console.in() instanceof Editor editor
+            String answer = console.in() instanceof Editor editor && editor.canHide()
                     ? editor.readHidden(safe)
                     : askOnTerminal(safe);
             if (answer != null && answer.isEmpty()) {

@@ -264,7 +264,7 @@ final class InteractiveShell {
      */
     private void redraw() {
         // A dumb terminal cannot move the cursor, so it cannot redraw the prompt.
-        if (reader.isReading() && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+        if (reader.isReading() && !JobControl.isDumb(terminal)) {
             showPrompt();
             try {
                 reader.callWidget(LineReader.REDISPLAY);

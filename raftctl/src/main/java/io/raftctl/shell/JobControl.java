@@ -40,7 +40,7 @@ final class JobControl {
         this.terminal = terminal;
         this.reader = reader;
         terminal.handle(Signal.INT, signal -> interrupt.run());
-        if (terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+        if (isDumb(terminal)) {
             // JLine does not forward signals from a dumb terminal, so register for SIGINT
             // directly. On Ctrl-C, the operating system discards the partly typed line.
             Signals.register(Signal.INT.name(), interrupt);
@@ -57,10 +57,21 @@ final class JobControl {
      * as an editor's widget does.
      */
     static boolean keepSignals(Terminal terminal) {
+        if (isDumb(terminal)) {
+            // Its signals stay on anyway, and JLine would take the end of the input for Ctrl-C.
+            return true;
+        }
         Attributes attributes = terminal.getAttributes();
         attributes.setLocalFlag(LocalFlag.ISIG, true);
         terminal.setAttributes(attributes);
         return true;
+    }
+
+    /**
+     * Returns whether the terminal cannot move its cursor, so that JLine leaves its modes alone.
+     */
+    static boolean isDumb(Terminal terminal) {
+        return terminal.getType().startsWith(Terminal.TYPE_DUMB);
     }
 
     private void stopSoon() {

@@ -57,6 +57,12 @@ final class PromptInput extends InputStream implements PasswordInput.Editor {
         return n;
     }
 
+    /** On a dumb terminal, JLine only prints over the echo, and never stops doing so. */
+    @Override
+    public boolean canHide() {
+        return !JobControl.isDumb(terminal);
+    }
+
     @Override
     public String readHidden(String question) throws InterruptedIOException {
         try {
@@ -73,7 +79,7 @@ final class PromptInput extends InputStream implements PasswordInput.Editor {
             return false;
         }
         String question = questions.take();
-        if (!question.isEmpty() && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+        if (!question.isEmpty() && !JobControl.isDumb(terminal)) {
             // Erase the question, because the editor prints it again as its prompt.
             terminal.puts(Capability.carriage_return);
             terminal.puts(Capability.clr_eol);

@@ -103,6 +103,25 @@ class HabitsIT {
         assertThat(out("events n2")).contains("snapshot_installed");
     }
 
+    @Test
+    void shellOnADumbTerminalHidesPasswordsAndKnowsTheEndOfInput() throws IOException {
+        needs("tmux");
+        try (Tmux tmux =
+                new Tmux(daemons.directory(), Map.of("RAFTCTL_ENDPOINTS", daemons.endpoints()))) {
+            tmux.line("TERM=dumb " + Launchers.ROOT
+                    + "/raftctl/bin/raftctl shell --no-history; echo code=$?");
+            tmux.await(screen -> screen.strip().endsWith(">"));
+            tmux.line("user add web");
+            tmux.await(screen -> screen.strip().endsWith("New password of web:"));
+            tmux.line("secret");
+            tmux.await(screen -> screen.strip().endsWith("again:"));
+            tmux.line("secret");
+            tmux.await(screen -> screen.contains("Added the user web"));
+            tmux.press("C-d");
+            assertThat(tmux.await(screen -> screen.contains("code=0"))).doesNotContain("secret");
+        }
+    }
+
     private static void confirm(Tmux tmux, String key, String button, String result) {
         tmux.press(key);
         tmux.await(screen -> screen.contains("[ " + button + " ]"));
