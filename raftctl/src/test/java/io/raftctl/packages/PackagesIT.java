@@ -142,6 +142,18 @@ class PackagesIT {
     }
 
     @Test
+    void runtimeHasWhatOperatorsWatchAJvmWith() throws Exception {
+        Bash machine = network.boot(Debian.BOOKWORM, 1);
+        machine.run("tar -xf /dist/raftd-*-linux-*.tar.gz -C /opt");
+
+        assertThat(machine.run("""
+                export RAFTD_JAVA_OPTS='--add-modules=java.instrument -Dcom.sun.management.jmxremote
+                    -XX:StartFlightRecording'
+                /opt/raftd-*/bin/raftd check --id n1 --listen 127.0.0.1:7001 --data data \\
+                    --bootstrap n1=127.0.0.1:7001""")).contains("ok: configuration of n1");
+    }
+
+    @Test
     void debWithoutRuntimeIsRefusedWhereJavaIsTooOld() throws Exception {
         assertThat(network.boot(Debian.BOOKWORM, 1).run("! apt-get install -y /dist/*_all.deb"))
                 .contains("Depends: openjdk-25-jre-headless");
