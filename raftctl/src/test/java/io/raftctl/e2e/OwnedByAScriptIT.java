@@ -183,6 +183,10 @@ class OwnedByAScriptIT extends ScriptedNode {
                 .contains(
                         "log-file was %s/a.log in 1.4.0, and is now %1$s/etc/a.log".formatted(dir));
 
+        assertThat(succeed(check).err()).doesNotContain("heap");
+        assertThat(succeed("RAFTD_JAVA_OPTS=-Xmx128m; " + check).err())
+                .contains("has a heap of 256 MiB, but gets 128 MiB", "add -Xmx256m");
+
         succeed("raftctl tls init pki n1=" + address);
         String open =
                 check.replace("--listen 127.0.0.1", "--advertise " + address + " --listen 0.0.0.0")
