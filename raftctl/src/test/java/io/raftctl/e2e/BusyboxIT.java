@@ -104,7 +104,7 @@ class BusyboxIT {
         try {
             Ended job = Launchers.script(dir, environment, "$SETSID -w sh job");
             assertThat(job.exit()).as(job.err()).isZero();
-            assertThat(job.out()).startsWith("raftd ready ").endsWith("\n1\n");
+            assertThat(job.out()).startsWith("raftd ready ").endsWith("\n2\n");
         } finally {
             Launchers.script(
                     dir, Map.of(), "kill $(cat pid); while [ -e pid ]; do sleep 0.1; done");
