@@ -110,7 +110,8 @@ final class DashboardCheck {
 
     /**
      * The endpoints may be down or have left the cluster, while the open one still reaches other
-     * nodes. It must then show what a new one shows that has those as endpoints too.
+     * nodes. It must then show what a new one shows that has those as endpoints too. While no
+     * member of any cluster answers, it also keeps the nodes that are down, to find them again.
      */
     private boolean knowsMore(DashboardState old, DashboardState fresh) {
         if (!view(old).isAnswered()) {
@@ -118,7 +119,7 @@ final class DashboardCheck {
         }
         List<String> more = new ArrayList<>(endpoints);
         view(old).nodes().stream()
-                .filter(NodeView::isReachable)
+                .filter(node -> node.isReachable() || view(old).clusterId() == null)
                 .forEach(node -> more.add(node.actualAddress()));
         return view(fresh).isUnavailable() && shown(old).equals(shown(fresh(more)));
     }
