@@ -121,7 +121,7 @@ class OwnCertificatesIT {
         pki.issue("healthcheck", "ca", "/CN=kube-etcd-healthcheck-client", usage, CLIENT);
         pki.issue("unlisted", "ca", "/CN=calico", usage, CLIENT);
         String example = pageConfiguration();
-        configure(example.substring(example.indexOf("enforce-")));
+        configure(example.substring(example.indexOf("[roles]")));
         String etcdFlags = "--trusted-ca-file=ca.crt --cert-file=server#.crt --key-file=server#.key"
                 + " --peer-trusted-ca-file=ca.crt --peer-cert-file=peer#.crt"
                 + " --peer-key-file=peer#.key";

@@ -69,7 +69,7 @@ class ZonesIT {
         cluster.look("member", "demote", "n5", "--yes");
         cluster.awaitHealthy();
         assertThat(cluster.inside("member", "add", "n5", "--dry-run").out())
-                .endsWith("zones: can lose any one of a, b and c\n");
+                .endsWith("zones: can lose any one of a, b and c\nn5 is promoted to voter\n");
         promotionStillNeedsTheOldVoters();
     }
 
