@@ -69,15 +69,15 @@ final class LoadRun {
     Map<String, Long> run() {
         grantFleet(random.between(5, 10) * SECOND);
         slowDown();
-        end = events.now() + SimLoad.DURATION;
+        end = events.now() + load.duration();
         startClients();
-        cluster.run(SimLoad.DURATION / 2);
+        cluster.run(load.duration() / 2);
         Moment grown = bounds.now();
-        cluster.run(SimLoad.DURATION / 2);
+        cluster.run(load.duration() / 2);
         bounds.checkRate(grown);
         cluster.await(
                 "all requests are answered",
-                6 * SimLoad.DURATION + bounds.lateness(),
+                6 * load.duration() + bounds.lateness(),
                 () -> open == 0);
         return bounds.used();
     }

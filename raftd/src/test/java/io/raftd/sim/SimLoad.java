@@ -33,7 +33,6 @@ record SimLoad(
         int leasesPerSecond,
         int leasesAtOnce,
         int keysPerLease) {
-    static final long DURATION = 20 * SECOND;
     private static final int MEGABYTE = 1_000_000;
     private static final int MAX_LEASED_KEYS = 300_000;
 
@@ -108,6 +107,14 @@ record SimLoad(
                 calm.faultEvery(),
                 0,
                 false);
+    }
+
+    /**
+     * Returns how long the load lasts. Its first half has the twenty fsyncs that a window needs to
+     * grow.
+     */
+    long duration() {
+        return 2 * Math.max(10 * SECOND, 20 * fsync);
     }
 
     /** Returns the bytes that all crowds have pending. */
