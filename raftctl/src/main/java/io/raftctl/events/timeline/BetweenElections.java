@@ -73,6 +73,14 @@ final class BetweenElections {
         if (next != null && next.skipsLeaderSince(former)) {
             return false;
         }
+        // If no votes for the next leader are known, no journal has the details of its election,
+        // which may have come right after the loss. Then an outage needs a certain loss, and voters
+        // that have missed the leader. Either alone proves none.
+        if (next != null && next.votes().isEmpty()) {
+            return loss.isCertain() && !loss.missedBy().isEmpty()
+                    || isBeforeClockJump()
+                    || endsALongSilence(next, coverage);
+        }
         if (loss.isDated() || loss.isOnlyABound()) {
             return !loss.isTransfer() || vacancy().isNotable();
         }
@@ -81,13 +89,7 @@ final class BetweenElections {
         }
         Set<String> missedBy = loss.missedBy();
         if (next != null) {
-            // If no votes for the next leader are known, no journal has the details of its
-            // election, which may have come right after the loss. Then it proves no outage that a
-            // few voters lost contact with the former leader, because they may have been cut off
-            // themselves. So also require that the loss is certain.
-            return next.votes().isEmpty()
-                    ? loss.isCertain() && !missedBy.isEmpty()
-                    : loss.isCertain() || !missedBy.isEmpty();
+            return loss.isCertain() || !missedBy.isEmpty();
         }
         // No later leader is known, so the former one may still lead. Report an outage only if its
         // loss is certain, or if every voter whose journal is available has lost contact with it.
@@ -160,9 +162,10 @@ final class BetweenElections {
         // Return the length only if the cluster really had no leader all that time. A leader that
         // no journal mentions could have led in between. That is ruled out if the time is too short
         // to count as an outage, or if the two terms are consecutive, or if the winner's journal
-        // reaches back to the loss and so would mention such a leader.
+        // reaches back to the loss and so would mention such a leader. Without its votes, the time
+        // of an election is only when some node first heard of it.
         boolean uninterrupted = ms < Outage.SHORTEST_MS
-                || next.term() == former.term() + 1
+                || next.term() == former.term() + 1 && !next.votes().isEmpty()
                 || journals.covers(next.leader(), loss.timeMs());
         return uninterrupted ? (Long) ms : null;
     }

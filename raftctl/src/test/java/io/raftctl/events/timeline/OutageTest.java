@@ -76,6 +76,17 @@ class OutageTest {
                 .isEqualTo(LeaderChange.Cause.QUORUM_LOST);
     }
 
+    /** The nodes that held the election have been replaced, and their journals are gone. */
+    @Test
+    void lateNewsOfAnElectionIsNoOutage() {
+        journals.event("n1", "stopping", 1)
+                .pause(40_000)
+                .event("n5", "leader_changed", 2, "leader", "n2");
+
+        assertThat(stories(journals.all())).isEmpty();
+        assertThat(ElectionHistory.of(journals.all()).getLast().leaderlessMs()).isNull();
+    }
+
     @Test
     void voterThatWasAlreadyDownProlongsTheOutage() {
         reports(true, null, "silent", "n2").pause(9000);
