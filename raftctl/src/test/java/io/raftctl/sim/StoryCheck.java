@@ -186,6 +186,8 @@ final class StoryCheck {
         boolean stall = kinds.removeAll(Set.of("behind", "disk_stalled", "silent"))
                 ? Set.of("disk_full").containsAll(kinds)
                 : kinds.isEmpty();
+        // The story joins an outage with a stall that follows it at once. No election ends that.
+        stall |= hasKind(told, "prolonged", "disk_stalled") && !hasKind(told, "ended", "election");
         if (!truth.judges(Check.TOLD_OUTAGE_IS_TRUE, !slow || !stall)) {
             return;
         }
@@ -249,6 +251,10 @@ final class StoryCheck {
 
     private static Stream<JsonObject> factors(JsonObject told, String... keys) {
         return Stream.of(keys).flatMap(key -> objects(told, key).stream());
+    }
+
+    private static boolean hasKind(JsonObject told, String key, String kind) {
+        return factors(told, key).anyMatch(factor -> text(factor, "kind").equals(kind));
     }
 
     private Stream<SimNode> nodes(JsonObject factor) {
