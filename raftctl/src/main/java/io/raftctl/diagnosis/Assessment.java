@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #reasons}. Risks and recent trouble are {@link #warnings}, which leave the health alone.
  */
 public final class Assessment {
+    /** The last result of {@link #of(ClusterView)}, for which each cell of a table asks anew. */
+    private static volatile @Nullable Assessment latest;
+
     private final ClusterView view;
     private final ClusterCheck cluster;
     private final List<Finding> reasons = new ArrayList<>();
@@ -32,8 +35,14 @@ public final class Assessment {
         reasons.addAll(SettingFindings.timerConflicts(SettingFindings.members(view)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // comparing two views would take as long as judging one
     public static Assessment of(ClusterView view) {
-        return of(view, false, node -> null);
+        Assessment known = latest;
+        if (known == null || known.view != view) {
+            known = of(view, false, node -> null);
+            latest = known;
+        }
+        return known;
     }
 
     /**

@@ -36,6 +36,12 @@ class ClusterViewTest {
     private static final UUID NEW_DISK = new UUID(-1, 9);
 
     @Test
+    void oneViewIsJudgedOnce() {
+        ClusterView view = viewOf(leader("n1", 3), follower("n2", 3, "n1"));
+        assertThat(Assessment.of(view)).isSameAs(Assessment.of(view));
+    }
+
+    @Test
     void aClusterWhoseMembersAllAnswerIsHealthy() {
         ClusterView view =
                 viewOf(leader("n1", 3), follower("n2", 3, "n1"), follower("n3", 3, "n1"));
