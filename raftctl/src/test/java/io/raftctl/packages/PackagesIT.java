@@ -30,14 +30,18 @@ class PackagesIT {
         network.destroy();
     }
 
+    /** Only the runtime's {@code modules} may differ, in which jlink orders some sets at random. */
     @Test
     void secondBuildGivesTheSameBytes() throws Exception {
         Path first = BuiltPackages.directory();
         Path second = BuiltPackages.build(
                 directory.resolve("other clone"), "umask 077; export TZ=Asia/Tokyo");
 
-        assertThat(second.resolve("SHA256SUMS"))
-                .hasSameTextualContentAs(first.resolve("SHA256SUMS"));
+        String describe = """
+                grep -E '_all.deb|noarch.rpm|-client-|cdx.json|-[0-9.]+.tar.gz' SHA256SUMS
+                tar -tvf raftd-*-linux-*.tar.gz
+                tar -xOf raftd-*-linux-*.tar.gz --exclude '*/runtime/lib/modules' | sha256sum""";
+        assertThat(Bash.in(second).run(describe)).isEqualTo(Bash.in(first).run(describe));
         assertThat(Bash.in(second).run("sha256sum --check SHA256SUMS")).hasLineCount(11);
     }
 
@@ -186,14 +190,14 @@ class PackagesIT {
         Debian.TRIXIE.installJava(machine);
         machine.run("rpm --checksig /dist/*.rpm");
         // Skip the dependency check, because rpm cannot see the packages that dpkg has installed.
-        String install = "rpm -U --force-debian --nodeps --replacepkgs /dist/*.noarch.rpm";
+        String install = "rpm -U --nodeps --replacepkgs /dist/*.noarch.rpm";
         followFirstSteps(machine, machine.run(install));
         machine.run("rpm --verify --nodeps raftd; echo '# mine' >>/etc/default/raftd");
 
         assertThat(machine.run(install)).contains("n1 still runs ");
         machine.run("systemctl is-active raftd; grep mine /etc/default/raftd");
 
-        machine.run("rpm -e --force-debian raftd; [ ! -e /usr/share/raftd ]");
+        machine.run("rpm -e raftd; [ ! -e /usr/share/raftd ]");
         assertThat(machine.run("systemctl show -P ActiveState raftd")).isEqualTo("inactive");
         assertThat(machine.run("ls /var/lib/raftd")).isNotEmpty();
         assertThat(machine.run("find /etc/systemd -name 'raftd*'")).isEmpty();
