@@ -202,7 +202,9 @@ class LayeringTest {
             Map.entry(LOGGING, Set.of(PROTOCOL)),
             Map.entry(
                     HOST,
-                    Set.of(CONFIG, LOGGING, SIGNALS, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
+                    Set.of(
+                            CONFIG, LOGGING, SIGNALS, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL,
+                            UNITS)),
             Map.entry(DISK, Set.of(RAFT, NODE, METRICS, LOGGING)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
