@@ -34,6 +34,7 @@ final class OutageReport {
                 .put("term", outage.term())
                 .put("endTerm", end == null ? null : (Long) end.term())
                 .put("durationMs", outage.durationMs())
+                .put("breaks", outage.breaks())
                 .array("began", outage.began(), (entry, each) -> json(entry, each, each.fault()))
                 .array(
                         "prolonged",

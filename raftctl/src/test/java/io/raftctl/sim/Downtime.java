@@ -15,8 +15,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class Downtime {
     private final Truth truth;
     private final Simulator world;
     private final List<Period> periods = new ArrayList<>();
+    private final NavigableSet<Long> commitTimes = new TreeSet<>();
     private final Map<SimNode, ReplicaId> disks = new HashMap<>();
     private final Map<SimNode, Integer> starts = new HashMap<>();
     private final Map<SimNode, Long> startedAt = new HashMap<>();
@@ -124,6 +127,17 @@ final class Downtime {
         return from <= slowUntil + NOTICE_MS && to >= slowFrom;
     }
 
+    /** Returns the longest part of this time in which no entry was committed. */
+    long longestWithoutCommit(long from, long to) {
+        long longest = 0;
+        long last = from;
+        for (long time : commitTimes.subSet(from, to)) {
+            longest = Math.max(longest, time - last);
+            last = time;
+        }
+        return Math.max(longest, to - last);
+    }
+
     private static boolean hasBadDisk(SimNode node) {
         return node.isDiskHung() || node.diskLatency() > SimNode.DISK_LATENCY;
     }
@@ -145,6 +159,9 @@ final class Downtime {
         boolean advanced = world.invariants().committedIndex() > committed;
         boolean left = leader == null && open != null && electedTerm > term && advanced;
         committed = world.invariants().committedIndex();
+        if (advanced) {
+            commitTimes.add(now);
+        }
         if (left) {
             commits(electedTerm, List.of());
         } else if (leader != null && canCommit(leader) && (advanced || !stillWaits(leader))) {

@@ -189,6 +189,7 @@ final class StoryCheck {
         // The story joins an outage with a stall that follows it at once. No election ends that.
         stall |= hasKind(told, "prolonged", "disk_stalled") && !hasKind(told, "ended", "election");
         if (!truth.judges(Check.TOLD_OUTAGE_IS_TRUE, !slow || !stall)) {
+            checkAgainstCommits(told);
             return;
         }
         List<Period> real =
@@ -227,6 +228,23 @@ final class StoryCheck {
                         "The story begins with a later fault: %s for %s",
                         told,
                         real));
+    }
+
+    /**
+     * A slow disk counts as able to commit, so its stall is no {@link Period}. Compare it with the
+     * real commits: the breaks divide it into parts, and the longest must have had none.
+     */
+    private void checkAgainstCommits(JsonObject told) {
+        Long length = duration(told);
+        if (length == null || !areClocksSteady()) {
+            return;
+        }
+        long real = downtime.longestWithoutCommit(time(told, "time"), time(told, "endTime"));
+        Violation.unless(
+                length / (told.get("breaks").getAsLong() + 1) <= real + TOLERANCE_MS,
+                "The story hides commits, which came at least every %s ms: %s",
+                real,
+                told);
     }
 
     private boolean isTrue(JsonObject factor, Period real) {

@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param began the faults that cost the cluster its leader or its quorum, or empty if unknown
  * @param prolonged the other faults during the outage, including those that began before it
  * @param end how the outage ended, or null if no node has recorded an end
+ * @param breaks how often the outage ended, only to begin again within {@link #LONGEST_BREAK_MS}.
+ *     Writes may have committed at those moments, as they do on a very slow disk.
  */
 public record Outage(
         long timeMs,
         long term,
         List<OutageFactor> began,
         List<OutageFactor> prolonged,
-        @Nullable End end) {
+        @Nullable End end,
+        int breaks) {
     /**
      * The shortest outage that is reported. Anything shorter counts as an ordinary change of
      * leader, or as a slow write.
@@ -36,7 +39,7 @@ public record Outage(
     static final long SHORTEST_MS = 3000;
 
     /** The longest gap between two outages that still lets {@link #listed} report them as one. */
-    private static final long RESPITE_MS = 1000;
+    private static final long LONGEST_BREAK_MS = 1000;
 
     /**
      * The end of an outage.
@@ -53,6 +56,16 @@ public record Outage(
                 .distinct()
                 .filter(factor -> !first.contains(factor))
                 .toList();
+    }
+
+    /** Creates an outage without breaks. */
+    public Outage(
+            long timeMs,
+            long term,
+            List<OutageFactor> began,
+            List<OutageFactor> prolonged,
+            @Nullable End end) {
+        this(timeMs, term, began, prolonged, end, 0);
     }
 
     public @Nullable Long durationMs() {
@@ -72,9 +85,8 @@ public record Outage(
      * the order in which to print them, and each value is the text for that label.
      */
     public Map<String, String> story() {
-        Long ms = durationMs();
         Map<String, String> lines = new LinkedHashMap<>();
-        lines.put("no commits for", ms == null ? "unknown" : Phrases.duration(ms));
+        lines.put("no commits for", length());
         lines.put("began", words(began, OutageFactor::fault));
         if (!prolonged.isEmpty()) {
             lines.put("prolonged", words(prolonged, OutageFactor::fault));
@@ -83,6 +95,21 @@ public record Outage(
                 "ended",
                 end == null ? "no end is recorded" : words(end.by, OutageFactor::recovery));
         return lines;
+    }
+
+    /** Describes the length, such as "24 s, with 5 breaks of up to 1 s", or as "unknown". */
+    private String length() {
+        Long ms = durationMs();
+        if (ms == null) {
+            return "unknown";
+        }
+        return breaks == 0
+                ? Phrases.duration(ms)
+                : "%s, with %s of up to %s"
+                        .formatted(
+                                Phrases.duration(ms),
+                                Phrases.count(breaks, "break"),
+                                Phrases.duration(LONGEST_BREAK_MS));
     }
 
     private static String words(List<OutageFactor> factors, Function<OutageFactor, String> text) {
@@ -105,7 +132,7 @@ public record Outage(
     /**
      * Returns the outages to report, given all outages in order of time. An outage that is long
      * enough to be reported is merged into the previous one if the gap between them is at most
-     * {@link #RESPITE_MS}. Afterwards, the outages that are too short are left out.
+     * {@link #LONGEST_BREAK_MS}. Afterwards, the outages that are too short are left out.
      */
     static List<Outage> listed(List<Outage> all) {
         Deque<Outage> joined = new ArrayDeque<>();
@@ -117,23 +144,27 @@ public record Outage(
             if (end == null
                     || end.durationMs == null
                     || ms == null
-                    || Math.abs(outage.timeMs - end.timeMs) > RESPITE_MS
+                    || Math.abs(outage.timeMs - end.timeMs) > LONGEST_BREAK_MS
                     || !outage.isNotable()) {
                 joined.add(outage);
             } else {
                 long totalMs = end.durationMs + outage.timeMs - end.timeMs + ms;
-                joined.add(joined.removeLast().followedBy(outage, totalMs));
+                joined.add(joined.removeLast().merged(outage, totalMs, 1));
             }
         }
         return joined.stream().filter(Outage::isNotable).toList();
     }
 
     /**
-     * Merges this outage with {@code next}, which continues it. The result has the start of this
-     * outage and the end of {@code next}. {@code totalMs} is the length of the result, or null if
-     * that is unknown.
+     * Merges this outage with {@code next}, which continues it without a break. The result has the
+     * start of this outage and the end of {@code next}. {@code totalMs} is the length of the
+     * result, or null if that is unknown.
      */
     Outage followedBy(Outage next, @Nullable Long totalMs) {
+        return merged(next, totalMs, 0);
+    }
+
+    private Outage merged(Outage next, @Nullable Long totalMs, int breaksBetween) {
         return new Outage(
                 timeMs,
                 term,
@@ -143,6 +174,7 @@ public record Outage(
                         .toList(),
                 next.end == null
                         ? null
-                        : new End(next.end.timeMs, next.end.term, totalMs, next.end.by));
+                        : new End(next.end.timeMs, next.end.term, totalMs, next.end.by),
+                breaks + breaksBetween + next.breaks);
     }
 }

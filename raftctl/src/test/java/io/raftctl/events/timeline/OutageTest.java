@@ -170,6 +170,17 @@ class OutageTest {
     }
 
     @Test
+    void commitsOfASlowDiskAreBreaksInOneOutage() {
+        for (int commit = 0; commit < 3; commit++) {
+            journals.pause(2000);
+            reports(false, 2000, "diskStalled", "n2", "n3").pause(3000);
+            reports(true, 5000, "diskStalled", "n2", "n3");
+        }
+
+        assertThat(lengths(journals.all())).containsExactly("15 s, with 2 breaks of up to 1 s");
+    }
+
+    @Test
     void alarmMayEndJustAfterCommitsResume() {
         reports(false, 0, "diskStalled", "n2", "n3").pause(40_000);
         reports(true, 40_000, "diskStalled", "n2", "n3");
