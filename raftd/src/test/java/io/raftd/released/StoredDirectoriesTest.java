@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.Contents;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.StoreHeap;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.RecoveredState;
@@ -19,11 +21,11 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.storage.DataDirectories;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.journal.JournalReader;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.snapshot.SnapshotReader;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,7 +81,11 @@ class StoredDirectoriesTest {
             assertThat(facts(stored, events(files))).containsAllEntriesOf(node.facts());
             StateMachine replayed = stored.replay(files, new KeyValueStore());
             assertThat(keys(replayed)).isEqualTo(node.keys());
-            assertHistoryAndLeases(node, replayed);
+            assertLeases(node, replayed);
+            // A replay does not read the history's files.
+            if (!Files.exists(node.data().resolve("history"))) {
+                assertHistory(node, replayed);
+            }
         }
     }
 
@@ -87,10 +94,13 @@ class StoredDirectoriesTest {
     void startupRecoversAllData(String id) throws IOException {
         StoredNode node = StoredNode.in(directory, id);
         DiskFiles files = DiskFiles.open(node.data(), took -> {});
-        Opened opened =
-                DataDirectories.open(files, id, DataDirectory.Options.DEFAULT, UUID::randomUUID);
+        HistoryDirectory history = new HistoryDirectory(files);
+        KeyValueStore empty = new KeyValueStore(
+                new HistorySpace(history, PAGE, Assertions::fail), StoreHeap.UNLIMITED);
+        Opened opened = DataDirectory.open(
+                files, id, DataDirectory.Options.DEFAULT, UUID::randomUUID, history, empty);
         try (DataDirectory storage = opened.storage()) {
-            StateMachine machine = opened.restore(new KeyValueStore());
+            StateMachine machine = opened.restore(empty);
             RecoveredState recovered = opened.recovered();
             SnapshotPoint snapshot = requireNonNull(recovered.snapshot()).point();
             long last = recovered.log().lastIndex();
@@ -101,7 +111,8 @@ class StoredDirectoriesTest {
                 }
             }
             assertThat(keys(machine)).isEqualTo(node.keys());
-            assertHistoryAndLeases(node, machine);
+            assertHistory(node, machine);
+            assertLeases(node, machine);
             assertThat(last).hasToString(node.facts().getProperty("lastIndex"));
             assertThat(recovered.hardState().term()).hasToString(node.facts().getProperty("term"));
             assertThat(recovered.rebuilding()).isFalse();
@@ -129,9 +140,7 @@ class StoredDirectoriesTest {
         }
     }
 
-    /** The leases 10 and 11 are in the snapshot, and 20 and 21 in the log after it. */
-    private static void assertHistoryAndLeases(StoredNode node, StateMachine machine)
-            throws IOException {
+    private static void assertHistory(StoredNode node, StateMachine machine) throws IOException {
         if (node.level() == 1) {
             return;
         }
@@ -143,6 +152,14 @@ class StoredDirectoriesTest {
                                 ? null
                                 : new String(change.item().value(), UTF_8)))
                 .isEqualTo(node.history());
+    }
+
+    /** The leases 10 and 11 are in the snapshot, and 20 and 21 in the log after it. */
+    private static void assertLeases(StoredNode node, StateMachine machine) {
+        if (node.level() == 1) {
+            return;
+        }
+        var store = ((KeyValueStore) machine).reader();
         for (long lease : List.of(10L, 20L)) {
             assertThat(store.leases().keyAfter(lease, new byte[0]))
                     .asString(UTF_8)
