@@ -1,33 +1,47 @@
 package io.raftd.cluster;
 
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.wire.Response;
+
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Parses the output of {@code strace -f -ttt -T} to find out when a process fsynced a value and
- * when it replied. All times are in seconds.
+ * Parses the output of {@code strace -f -ttt -T -xx} to find out when a node fsynced a value and
+ * when it acknowledged a write. All times are in seconds.
  */
 final class CallTrace {
     private static final Set<String> FSYNCS = Set.of("fsync", "fdatasync");
     private static final Set<String> WRITES = Set.of("write", "writev", "pwrite64", "pwritev");
     private static final Set<String> SENDS =
             Set.of("write", "writev", "sendto", "sendmsg", "sendmmsg");
-    private static final Set<String> RECEIVES = Set.of("read", "readv", "recvfrom", "recvmsg");
 
     /** The system calls that {@link Strace#recorded} must trace. */
-    static final String CALLS = "fsync,fdatasync,write,writev,pwrite64,pwritev,"
-            + "sendto,sendmsg,sendmmsg,read,readv,recvfrom,recvmsg";
+    static final String CALLS =
+            "fsync,fdatasync,write,writev,pwrite64,pwritev,sendto,sendmsg,sendmmsg";
 
+    /** The first four bytes of a response's frame, as strace prints them. */
+    private static final String RESPONSE = printed(Arrays.copyOf(
+            Frame.encode(FrameKind.RESPONSE, 0, Response.getDefaultInstance(), Frame.EMPTY), 4));
+
+    private static final Pattern BYTE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
     private static final String TIMED = "(\\d+) +(\\d+\\.\\d+) ";
     private static final Pattern WHOLE =
             Pattern.compile(TIMED + "(\\w+)\\((\\d+)(.*) = (-?\\d+).*<(\\d+\\.\\d+)>");
@@ -98,8 +112,9 @@ final class CallTrace {
         return !result.startsWith("-");
     }
 
-    int size() {
-        return calls.size();
+    /** Returns the bytes as {@code strace -xx} prints them. */
+    static String printed(byte[] bytes) {
+        return HexFormat.of().withPrefix("\\x").formatHex(bytes);
     }
 
     /**
@@ -107,8 +122,9 @@ final class CallTrace {
      * Returns the time at which the fsync finished, or empty if there was none.
      */
     OptionalDouble fsynced(String text) {
+        String bytes = printed(text.getBytes(StandardCharsets.UTF_8));
         return calls.stream()
-                .filter(write -> WRITES.contains(write.name) && write.text.contains(text))
+                .filter(write -> WRITES.contains(write.name) && write.text.contains(bytes))
                 .flatMap(write -> calls.stream()
                         .filter(fsync -> FSYNCS.contains(fsync.name)
                                 && fsync.succeeded
@@ -119,17 +135,36 @@ final class CallTrace {
     }
 
     /**
-     * Finds the connection on which the process received {@code text}. Returns the time of the next
-     * write to that connection, or empty if there was none.
+     * Returns, for each revision, when the node first began to tell a client that the write of that
+     * revision had succeeded. A refusal, an interim answer or a list of members acknowledges
+     * nothing.
      */
-    OptionalDouble answered(String text) {
-        return calls.stream()
-                .filter(receive -> RECEIVES.contains(receive.name) && receive.text.contains(text))
-                .flatMap(receive -> calls.stream()
-                        .filter(send -> SENDS.contains(send.name)
-                                && send.file.equals(receive.file)
-                                && send.start >= receive.end))
-                .mapToDouble(SystemCall::start)
-                .min();
+    Map<Long, Double> acknowledged() throws IOException {
+        Map<Long, Double> times = new HashMap<>();
+        for (SystemCall send : calls) {
+            if (SENDS.contains(send.name) && send.text.contains(RESPONSE)) {
+                for (Response response : responses(send)) {
+                    if (response.hasWritten() && response.getCode() == ErrorCode.OK.number()) {
+                        times.merge(response.getWritten().getRevision(), send.start, Math::min);
+                    }
+                }
+            }
+        }
+        return times;
+    }
+
+    private static List<Response> responses(SystemCall send) throws IOException {
+        String hex = BYTE.matcher(send.text)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.joining());
+        ByteBuffer sent = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+        List<Response> responses = new ArrayList<>();
+        for (Frame frame; (frame = Frame.decode(sent, FrameLimits.ANSWER)) != null; ) {
+            if (frame.kind() == FrameKind.RESPONSE) {
+                responses.add(Response.parseFrom(frame.header()));
+            }
+        }
+        return responses;
     }
 }

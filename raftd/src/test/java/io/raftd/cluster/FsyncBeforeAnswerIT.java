@@ -1,20 +1,26 @@
 package io.raftd.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Uses strace to verify that a majority of nodes fsync each write before the leader replies. */
+/**
+ * Uses strace to verify that a majority of nodes fsync each write before any node acknowledges it.
+ * The leader may change at any time, because tracing can stall a node past the election timeout.
+ */
 class FsyncBeforeAnswerIT {
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final int PUTS = 100;
@@ -32,10 +38,9 @@ class FsyncBeforeAnswerIT {
                 cluster.launchAll();
                 cluster.awaitReady();
                 cluster.awaitWritable(BOUND);
-                String leader = cluster.leader();
-                recorded(cluster, 0, () -> putAll(cluster));
-                assertThat(cluster.leader()).isEqualTo(leader);
-                check(cluster, leader);
+                List<Long> revisions = new ArrayList<>();
+                recorded(cluster, 0, () -> revisions.addAll(putAll(cluster)));
+                check(cluster, revisions);
                 cluster.stopAll(cluster.awaitEqual(BOUND));
             }
         });
@@ -45,14 +50,22 @@ class FsyncBeforeAnswerIT {
         return String.format("fsync-me-%04d", put);
     }
 
-    private static void putAll(RelayedCluster cluster) {
-        try (ClusterClient client = cluster.client(BOUND)) {
+    /** Returns the revision of each put. Halfway, another client moves the leadership. */
+    private static List<Long> putAll(RelayedCluster cluster) {
+        List<Long> revisions = new ArrayList<>();
+        try (ClusterClient client = cluster.client(BOUND);
+                ClusterClient operator = cluster.client(BOUND)) {
             for (int i = 0; i < PUTS; i++) {
-                assertThat(client.put(RelayedCluster.PROBE, ByteString.copyFromUtf8(text(i)))
-                                .ok())
-                        .isTrue();
+                if (i == PUTS / 2) {
+                    await().atMost(BOUND).until(() -> operator.transfer("").ok());
+                }
+                Outcome outcome =
+                        client.put(RelayedCluster.PROBE, ByteString.copyFromUtf8(text(i)));
+                assertThat(outcome.ok()).as("%s: %s", text(i), outcome).isTrue();
+                revisions.add(outcome.response().getWritten().getRevision());
             }
         }
+        return revisions;
     }
 
     private static Path file(RelayedCluster cluster, String node) {
@@ -74,21 +87,28 @@ class FsyncBeforeAnswerIT {
                 () -> recorded(cluster, from + 1, action));
     }
 
-    private static void check(RelayedCluster cluster, String leader) throws IOException {
-        Map<String, CallTrace> traces = new HashMap<>();
+    private static void check(RelayedCluster cluster, List<Long> revisions) throws IOException {
+        List<CallTrace> traces = new ArrayList<>();
+        Map<Long, Double> acknowledged = new HashMap<>();
         for (String node : cluster.nodes()) {
-            traces.put(node, CallTrace.read(file(cluster, node)));
+            CallTrace trace = CallTrace.read(file(cluster, node));
+            traces.add(trace);
+            trace.acknowledged()
+                    .forEach((revision, at) -> acknowledged.merge(revision, at, Math::min));
         }
+        assertThat(revisions).hasSize(PUTS).doesNotHaveDuplicates();
+        assertThat(acknowledged.keySet()).containsAll(revisions);
         for (int i = 0; i < PUTS; i++) {
             String text = text(i);
-            OptionalDouble answered = Objects.requireNonNull(traces.get(leader)).answered(text);
-            assertThat(answered).as("%s is answered by %s", text, leader).isPresent();
-            long fsynced = traces.values().stream()
-                    .map(trace -> trace.fsynced(text))
-                    .filter(at -> at.isPresent() && at.getAsDouble() <= answered.getAsDouble())
-                    .count();
-            assertThat(fsynced)
-                    .as("number of nodes that had fsynced %s before the leader answered", text)
+            double answered = Objects.requireNonNull(acknowledged.get(revisions.get(i)));
+            List<Double> delays = traces.stream()
+                    .flatMap(trace -> trace.fsynced(text).stream().boxed())
+                    .map(fsynced -> fsynced - answered)
+                    .toList();
+            assertThat(delays.stream().filter(delay -> delay <= 0).count())
+                    .as(
+                            "timely fsyncs of %s, which ended %s s after its acknowledgement",
+                            text, delays)
                     .isBetween(2L, 3L);
         }
     }

@@ -51,8 +51,8 @@ final class Strace {
      */
     static void recorded(DaemonProcess daemon, Path file, String calls, TracedAction action)
             throws Exception {
-        List<String> options =
-                List.of("-ttt", "-T", "-s", "4096", "-o", file.toString(), "-e", "trace=" + calls);
+        List<String> options = List.of(
+                "-ttt", "-T", "-xx", "-s", "4096", "-o", file.toString(), "-e", "trace=" + calls);
         attached(daemon, file.resolveSibling(file.getFileName() + ".strace"), options, action);
     }
 
