@@ -138,7 +138,7 @@ class RunningNodeIT extends ScriptedNode {
         assertThat(succeed(STOP).out()).startsWith("stopped").endsWith(" on " + dir + "/n1\n");
 
         assertThat(nodes()).isEmpty();
-        assertThat(succeed(STOP).out()).startsWith("no node runs");
+        assertStopFindsNoNode("a.toml");
     }
 
     @Test
@@ -193,8 +193,8 @@ class RunningNodeIT extends ScriptedNode {
     @Test
     void fileThatNowDescribesAnotherNodeDoesNotStopTheFormerOne() {
         succeed("ln -s a.toml link; " + start + " --config link; sed s/n1/n2/ a.toml >b.toml");
-        assertThat(succeed("ln -sf b.toml link; raftd stop --config b.toml").out())
-                .startsWith("no node runs");
+        succeed("ln -sf b.toml link");
+        assertStopFindsNoNode("b.toml");
         assertThat(nodes()).hasSize(1);
     }
 
@@ -229,7 +229,8 @@ class RunningNodeIT extends ScriptedNode {
         assertOnlyMentioned(STOP);
         assertThat(run(STATUS).out()).containsPattern(mention());
         assertThat(run(RELOAD).err()).containsPattern(mention());
-        succeed("cp a.toml c.toml; raftd stop --config c.toml");
+        succeed("cp a.toml c.toml");
+        assertStopFindsNoNode("c.toml");
     }
 
     @Test
@@ -244,6 +245,15 @@ class RunningNodeIT extends ScriptedNode {
         TestHost.needsMounts();
         succeed(start + " --config a.toml; sed -i '/^data/s/n1/new/' a.toml");
         assertOnlyMentioned(AS_READER + STOP);
+    }
+
+    /**
+     * Asserts that a stop with the file succeeds, and finds no node. The file gets a name of this
+     * test's own, because the stop fails if any other test has started a node with the same words.
+     */
+    private void assertStopFindsNoNode(String file) {
+        String stop = "ln -s %s %s; raftd stop --config %2$s".formatted(file, dir.getFileName());
+        assertThat(succeed(stop).out()).startsWith("no node runs");
     }
 
     /** Asserts that the command fails, leaves the one node running, and names it. */
