@@ -66,7 +66,10 @@ final class RaftdPage {
                                 + " node that holds the data"
                                 + " directory, and waits for its end, by default for 60 seconds. It"
                                 + " succeeds if no node runs, and exits with"
-                                + " status 64 if the node stays.")
+                                + " status 64 if the node stays. It exits with status 2 if"
+                                + " `--data` or `--config` leads to no node's data, but a running"
+                                + " node was started with the same path in another directory."
+                                + " Then give `--data` the full path.")
                 .paragraph("`raftd restart` takes the options of `raftd start`. It leaves the node"
                         + " running if they are invalid, or if the node was not started by"
                         + " `raftd start` and the same user.")
