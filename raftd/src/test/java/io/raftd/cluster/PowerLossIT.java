@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftd.acceptance.Case;
 import io.raftd.testing.TestRun;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,32 +65,43 @@ class PowerLossIT {
 
     /**
      * Shows that the tests above can fail. With fsync disabled, the same check must find lost data.
+     * The kernel may write a volume back by itself just before the power loss, so the check gets
+     * three clusters to find it in.
      */
     @Test
     void detectsLossWhenFsyncIsDisabled() throws IOException {
         SeededRun.of("power-loss-unsynced", run -> {
-            try (Volumes volumes = Volumes.ext4(run.directory(), NODES);
-                    RelayedCluster cluster = new RelayedCluster(run.directory(), NODES)) {
+            ThrowingCallable powerLosses = () -> {
+                for (String cluster : List.of("first", "second", "third")) {
+                    losePowerWithoutFsync(run.directory().resolve(cluster), run.seed());
+                }
+            };
+            assertThatThrownBy(powerLosses)
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining("no order explains");
+        });
+    }
+
+    private static void losePowerWithoutFsync(Path directory, long seed) throws Exception {
+        try (Volumes volumes = Volumes.ext4(directory, NODES);
+                RelayedCluster cluster = new RelayedCluster(directory, NODES)) {
+            cluster.launchAll();
+            cluster.awaitReady();
+            cluster.awaitWritable(SERVED_WITHIN);
+            for (String node : cluster.nodes()) {
+                cluster.get(node).stop();
+                cluster.get(node).launch(Strace.from(Strace.FSYNCS, "retval=0"));
+            }
+            cluster.awaitReady();
+            try (ConcurrentClients load =
+                    new ConcurrentClients(cluster::client, cluster.directory(), 2, seed)) {
+                load.awaitMore(100);
+                volumes.losePower(cluster);
                 cluster.launchAll();
                 cluster.awaitReady();
                 cluster.awaitWritable(SERVED_WITHIN);
-                for (String node : cluster.nodes()) {
-                    cluster.get(node).stop();
-                    cluster.get(node).launch(Strace.from(Strace.FSYNCS, "retval=0"));
-                }
-                cluster.awaitReady();
-                try (ConcurrentClients load = new ConcurrentClients(
-                        cluster::client, cluster.directory(), 2, run.seed())) {
-                    load.awaitMore(100);
-                    volumes.losePower(cluster);
-                    cluster.launchAll();
-                    cluster.awaitReady();
-                    cluster.awaitWritable(SERVED_WITHIN);
-                    assertThatThrownBy(load::finish)
-                            .isInstanceOf(AssertionError.class)
-                            .hasMessageContaining("no order explains");
-                }
+                load.finish();
             }
-        });
+        }
     }
 }
