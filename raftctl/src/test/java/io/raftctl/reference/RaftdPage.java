@@ -68,8 +68,8 @@ final class RaftdPage {
                                 + " succeeds if no node runs, and exits with"
                                 + " status 64 if the node stays. It exits with status 2 if"
                                 + " `--data` or `--config` leads to no node's data, but a running"
-                                + " node was started with the same path in another directory."
-                                + " Then give `--data` the full path.")
+                                + " node was started with the same words. The message names that"
+                                + " node's process, and the `--data` that stops it.")
                 .paragraph("`raftd restart` takes the options of `raftd start`. It leaves the node"
                         + " running if they are invalid, or if the node was not started by"
                         + " `raftd start` and the same user.")
