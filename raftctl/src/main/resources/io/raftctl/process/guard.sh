@@ -58,9 +58,9 @@ find_marked() {
 # Sets $any to a pattern that matches each of the arguments.
 any_of() { IFS='|' && any="(${*:-none})" && unset IFS; }
 
-# Updates $tree. A process belongs to it if it did before, if its parent does, if it is in the
-# command's own session, or if it has JOB in its environment. The fields of "stat" are the id, the
-# name in parentheses, the state, the parent, the group and the session.
+# Updates $tree. A process belongs to it if it did before, if its parent or the leader of its session
+# does, if it is in the command's own session, or if it has JOB in its environment. The fields of
+# "stat" are the id, the name in parentheses, the state, the parent, the group and the session.
 find_tree() {
     alive='\) [^ZX]'
     find_marked
@@ -72,7 +72,7 @@ find_tree() {
     until [ "$found" = "$tree" ] || [ $((rounds += 1)) -gt 32 ]; do
         tree=$found
         any_of $tree
-        matching "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ ${root:-none})) [^)]*\$" [0-9]*
+        matching "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ ($any|${root:-none}))) [^)]*\$" [0-9]*
     done
     tree=$found
 }
@@ -120,7 +120,7 @@ obey() {
 
 enforce_deadlines() {
     [ $now -lt $term_at ] || [ -n "$terminated" ] || echo expired
-    if [ $now -ge $kill_at ] || [ $now -ge $grace_end ]; then
+    if [ -n "$killed" ] || [ $now -ge $kill_at ] || [ $now -ge $grace_end ]; then
         kill_tree
     elif [ -z "$terminated" ] && { [ $now -ge $term_at ] || [ $now -ge $cleanup_at ]; }; then
         send TERM

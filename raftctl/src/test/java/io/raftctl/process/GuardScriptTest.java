@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests guard.sh, the script that stops a user's command on behalf of raftctl. The script searches
  * the environments of all processes to find the command's descendants. The script must send its
- * signals even if that search hangs.
+ * signals even if that search hangs, or if orders are missing or late.
  */
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
@@ -34,6 +35,8 @@ class GuardScriptTest {
             esac
             exec /bin/grep "$@"
             """;
+
+    private final String job = UUID.randomUUID().toString();
 
     @TempDir
     Path directory;
@@ -52,10 +55,54 @@ class GuardScriptTest {
             assertThat(guard.isAlive()).as("waits for a complete search").isTrue();
         } finally {
             command.destroyForcibly();
-            Files.createFile(directory.resolve("grep.free"));
+            freeSearch();
         }
         assertThat(guard.onExit()).succeedsWithin(ProcessTree.BOUND);
         assertThat(guard.exitValue()).isZero();
+    }
+
+    /** raftctl can be paused or killed before it has sent the order "started". */
+    @Test
+    void treeIsKilledWithoutTheIdOfTheCommand() throws Exception {
+        freeSearch();
+        Process guard = startGuard();
+        try (PrintStream orders = new PrintStream(guard.getOutputStream(), true, UTF_8);
+                ProcessTree tree = new ProcessTree(directory)) {
+            start(tree);
+            orders.println("deadline 0 0");
+            tree.awaitEnd();
+        }
+        assertThat(guard.onExit()).succeedsWithin(ProcessTree.BOUND);
+    }
+
+    /** A renewal of the lock can be confirmed after the first KILL has missed some processes. */
+    @Test
+    void laterDeadlineDoesNotEndAKillThatHasBegun() throws Exception {
+        Process guard = startGuard();
+        try (PrintStream orders = new PrintStream(guard.getOutputStream(), true, UTF_8);
+                ProcessTree tree = new ProcessTree(directory)) {
+            Process command = start(tree);
+            orders.println("started " + command.pid() + " " + command.pid());
+            orders.println("deadline 0 0\ndeadline 999999999999 999999999999");
+            assertThat(command.onExit()).succeedsWithin(ProcessTree.BOUND);
+            assertThat(tree.running()).as("hidden by the blocked search").isNotEmpty();
+            freeSearch();
+            tree.awaitEnd();
+        }
+        assertThat(guard.onExit()).succeedsWithin(ProcessTree.BOUND);
+    }
+
+    private Process start(ProcessTree tree) {
+        Process command = Subprocess.of("setsid")
+                .with(tree.command("trap '' TERM"))
+                .env("RAFTCTL_JOB", job)
+                .start();
+        tree.awaitStart();
+        return command;
+    }
+
+    private void freeSearch() throws IOException {
+        Files.createFile(directory.resolve("grep.free"));
     }
 
     private Process startGuard() throws IOException {
@@ -65,8 +112,7 @@ class GuardScriptTest {
         try (InputStream text = GuardProcess.class.getResourceAsStream("guard.sh")) {
             Files.copy(requireNonNull(text), script);
         }
-        return Subprocess.of(
-                        "setsid", "sh", script.toString(), UUID.randomUUID().toString(), "60000")
+        return Subprocess.of("setsid", "sh", script.toString(), job, "60000")
                 .env("PATH", directory + ":/usr/bin:/bin")
                 .errors(Redirect.DISCARD)
                 .start();
