@@ -7,10 +7,12 @@ import io.raftctl.process.TimeLeft;
 import io.raftd.client.api.HeldLock;
 import io.raftd.units.Quantities;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the schedule for a command that runs under a lock. The lock expires unless it is renewed
+ * Computes the schedule for a command that runs under a lock. The lock is lost unless it is renewed
  * within {@code ttl}. If renewals fail, the command must stop before the lock expires. It first
  * gets the signal TERM, and then KILL after a grace period. All times are measured from just before
  * the last confirmed renewal was sent.
@@ -23,6 +25,12 @@ record LockTimes(Duration ttl, Duration grace) {
     private static final long MIN_MARGIN_MS = 500;
 
     private static final Duration DEFAULT_TTL = Duration.ofSeconds(15);
+
+    /**
+     * The least time from KILL to the end of the lock. A busy machine needs several hundred
+     * milliseconds to find and kill a tree of processes, however short the ttl is.
+     */
+    private static final Duration KILL_TIME = Duration.ofMillis(750);
 
     /** Checks the values of {@code --ttl} and {@code --grace}. Null stands for the default. */
     static LockTimes of(@Nullable Duration ttl, @Nullable Duration grace) {
@@ -49,6 +57,14 @@ record LockTimes(Duration ttl, Duration grace) {
      */
     Duration killAfter() {
         return Quantities.fraction(ttl, 19, 20);
+    }
+
+    /**
+     * Returns the time at which the cluster lets the lock expire. That is the ttl, or a little more
+     * if 5% of the ttl are too short for the kill.
+     */
+    Duration expireAfter() {
+        return Collections.max(List.of(ttl, killAfter().plus(KILL_TIME)));
     }
 
     /**

@@ -105,7 +105,7 @@ final class LockedJob implements AutoCloseable {
         if (!persistent && !mayQueue(wait)) {
             return Optional.empty();
         }
-        LockOptions options = LockOptions.ttl(times.ttl())
+        LockOptions options = LockOptions.ttl(times.expireAfter())
                 .renewEvery(times.renewEvery())
                 .holder(self(System.currentTimeMillis()));
         do {
@@ -252,7 +252,7 @@ final class LockedJob implements AutoCloseable {
     private boolean wasBroken(HeldLock lock) {
         return !lock.isHeld()
                 && lock.lost().join() != LossReason.TTL_PASSED
-                && lock.renewedAt().elapsed().compareTo(times.ttl()) < 0;
+                && lock.renewedAt().elapsed().compareTo(times.expireAfter()) < 0;
     }
 
     @Override

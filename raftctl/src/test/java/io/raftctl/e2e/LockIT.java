@@ -223,6 +223,13 @@ class LockIT {
     }
 
     @Test
+    void shortLockLastsLongerToLeaveTimeForTheKill() throws Exception {
+        jobs.start("lock short --ttl 10s", "echo >up; exec sleep 300");
+        jobs.awaitLines("up", 1);
+        assertThat(cluster.inside("leases", "-o", "json").out()).contains("\"ttlMs\":10250,");
+    }
+
+    @Test
     void suspendedHolderIsKilledOnWakingAndItsWritesAreRefused() throws Exception {
         Process holder = launchTree("lock suspended" + SHORT, STUBBORN + "env >variables");
         List<ProcessHandle> machine = new ArrayList<>(tree.running());

@@ -15,17 +15,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockTimesTest {
     @ParameterizedTest
     @CsvSource({
-        "15, 5, 5000, 10000, 14250",
-        "600, 5, 200000, 565000, 570000",
-        "8, 5, 1000, 3000, 7600",
-        "3, 0, 1000, 2850, 2850"
+        "15, 5, 5000, 10000, 14250, 15000",
+        "600, 5, 200000, 565000, 570000, 600000",
+        "8, 5, 1000, 3000, 7600, 8350",
+        "3, 0, 1000, 2850, 2850, 3600"
     })
-    void renewalComesBeforeTermAndTermBeforeKill(
-            int ttl, int grace, int renew, int term, int kill) {
+    void renewalTermKillAndExpiryComeInThisOrder(
+            int ttl, int grace, int renew, int term, int kill, int expire) {
         LockTimes times = new LockTimes(Duration.ofSeconds(ttl), Duration.ofSeconds(grace));
         assertThat(times.renewEvery()).hasMillis(renew);
         assertThat(times.termAfter()).hasMillis(term);
         assertThat(times.killAfter()).hasMillis(kill);
+        assertThat(times.expireAfter()).hasMillis(expire);
     }
 
     @Test
