@@ -58,9 +58,10 @@ find_marked() {
 # Sets $any to a pattern that matches each of the arguments.
 any_of() { IFS='|' && any="(${*:-none})" && unset IFS; }
 
-# Updates $tree. A process belongs to it if it did before, if its parent or the leader of its session
-# does, if it is in the command's own session, or if it has JOB in its environment. The fields of
-# "stat" are the id, the name in parentheses, the state, the parent, the group and the session.
+# Updates $tree. A process belongs to it if it did before, if its parent does, if it is in the
+# command's own session, or if it has JOB in its environment. Unless daemons are spared, it also
+# belongs if the leader of its session does. The fields of "stat" are the id, the name in
+# parentheses, the state, the parent, the group and the session.
 find_tree() {
     alive='\) [^ZX]'
     find_marked
@@ -72,7 +73,9 @@ find_tree() {
     until [ "$found" = "$tree" ] || [ $((rounds += 1)) -gt 32 ]; do
         tree=$found
         any_of $tree
-        matching "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ ($any|${root:-none}))) [^)]*\$" [0-9]*
+        sessions=${root:-none}
+        [ -n "$spare_daemons" ] || sessions="($sessions|$any)"
+        matching "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ $sessions)) [^)]*\$" [0-9]*
     done
     tree=$found
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link ChildCommand} with real process trees. */
 @Timeout(120)
@@ -145,12 +146,16 @@ class ChildCommandTest {
                 .toList();
     }
 
-    @Test
-    void normalExitStopsBackgroundJobsButNotDaemons() throws IOException {
+    /** The second daemon has a launcher, which leads its session and outlasts the command. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "setsid sh -c 'echo $$ >up; exec sleep 300'",
+                "(setsid sh -c 'echo $(sleep 300 >/dev/null & echo $!) >up; exec sleep 300'; :)"
+            })
+    void normalExitStopsBackgroundJobsButNotDaemons(String start) throws IOException {
         Result result = run(
-                "sleep 300 & echo $! >job; mkfifo up;"
-                        + " setsid sh -c 'echo $$ >up; exec sleep 300' & cat up >daemon",
-                new byte[0]);
+                "sleep 300 & echo $! >job; mkfifo up; " + start + " & cat up >daemon", new byte[0]);
         List<ProcessHandle> daemons = ProcessTree.running(directory.resolve("daemon"));
         daemons.forEach(ProcessHandle::destroyForcibly);
         assertThat(result.status()).isZero();
