@@ -352,9 +352,6 @@ _raftctl_place() {
         options+=' --from --initial --resume --settle'
         rest='@files'
         ;;
-    'kv history')
-        options+=' --enable'
-        ;;
     'kv compact')
         options+=' --dry-run --no-fence'
         ;;

@@ -966,8 +966,6 @@ function __raftctl_options
             printf '%s\t%s\n' --initial 'first print the current keys, and then the line \'synced\''
             printf '%s\t%s\n' --resume 'save progress in FILE; the first run acts like --initial'
             printf '%s\t%s\n' --settle 'wait until no key has changed for this long, and then run CMD'
-        case 'kv history'
-            printf '%s\t%s\n' --enable 'make sure that the history is on, as it is by default'
         case 'kv compact'
             printf '%s\t%s\n' --dry-run 'show the plan and change nothing'
             printf '%s\t%s\n' --no-fence 'when run by raftctl lock, write even if the lock has been lost'

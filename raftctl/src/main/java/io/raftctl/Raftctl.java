@@ -90,9 +90,6 @@ public final class Raftctl extends VerbGroup {
         if (name.is("auth")) return new AuthCommand();
         if (name.is("feature-level")) return new FeatureLevelCommand();
         if (name.is("read-lease")) return new ReadLeaseCommand();
-        // The help omits this alias. In other systems "lease" means an expiring key, so the short
-        // name could mislead users.
-        if (name.isAlias("lease")) return new ReadLeaseCommand();
         if (name.is("recover")) return new RecoverCommand();
 
         name.heading("Rehearse");

@@ -19,7 +19,6 @@ import io.raftd.host.RestartCommand;
 import io.raftd.host.StartCommand;
 import io.raftd.host.StopCommand;
 import io.raftd.host.TlsMarker;
-import io.raftd.host.UpgradeCheck;
 import io.raftd.logging.SystemdJournal;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
@@ -85,9 +84,6 @@ public final class Main {
             throws InterruptedException {
         Verb verb = invocation.verb();
         SettingValues options = options(invocation);
-        if (verb == Verb.CHECK) {
-            UpgradeCheck.warnings(invocation, options).forEach(Main::warn);
-        }
         DaemonConfig config;
         Path logFile;
         try {

@@ -188,7 +188,7 @@ final class NodeConnection {
         } else if (frame.kind() == FrameKind.WELCOME) {
             pipeline.membersChanged(endpoint, Welcome.parseFrom(frame.header()));
         } else if (frame.kind() == FrameKind.RESPONSE && welcome != null) {
-            Response response = withPreciseCode(Response.parseFrom(frame.header()));
+            Response response = Response.parseFrom(frame.header());
             lastAnswerAt = now;
             silentSince = Long.MAX_VALUE;
             pipeline.answered(this, frame.id(), response, frame.body(), now);
@@ -206,14 +206,6 @@ final class NodeConnection {
             welcome = first;
             pipeline.opened(endpoint, first, now);
         }
-    }
-
-    /** A node of 1.4.0 sends some errors as FAILED, and their precise code in another field. */
-    private static Response withPreciseCode(Response response) {
-        int code = response.getPreciseCode();
-        return code == 0 || ErrorCode.of(code) == null
-                ? response
-                : response.toBuilder().setCode(code).build();
     }
 
     /** Returns the time of the handshake's next timer, or Long.MAX_VALUE if it is complete. */

@@ -10,8 +10,6 @@ public enum AlarmCode implements Named {
     CERTIFICATE_UNUSABLE("cert unusable"),
     ACCEPTS_PLAIN("accepts plain"),
     ACCEPTS_ANONYMOUS("open to all"),
-    /** Only nodes of release 1.4.0 report this. Later ones refuse such a certificate. */
-    CERTIFICATE_CONSTRAINT("cert breaks CA"),
     RELOAD_FAILED("reload failed"),
     RULE_MATCHES_NOTHING("useless rule"),
     DISK_STALLED("disk stalled"),

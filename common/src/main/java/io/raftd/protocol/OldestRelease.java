@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * clients refuse an older node in the handshake. Stored data has no such limit.
  */
 public final class OldestRelease {
-    private static final int MAJOR = 1;
-    private static final int MINOR = 4;
+    private static final int MAJOR = 2;
+    private static final int MINOR = 0;
     public static final String VERSION = MAJOR + "." + MINOR + ".0";
 
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.");

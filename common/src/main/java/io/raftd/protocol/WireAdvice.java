@@ -35,9 +35,10 @@ public final class WireAdvice {
 
     /** Returns the advice of a message that has {@code fields} if {@code present}, and a line. */
     public static Advice decode(boolean present, AdviceInfo fields, String line) {
-        if (!present) {
-            return Advice.of(line);
-        }
+        return present ? decode(fields) : Advice.of(line);
+    }
+
+    private static Advice decode(AdviceInfo fields) {
         List<Step> steps = new ArrayList<>();
         for (AdviceInfo.Step step : fields.getStepsList()) {
             Step plain =
@@ -62,7 +63,7 @@ public final class WireAdvice {
 
     /** Returns what a node waits for, and what its operator should do. */
     public static Advice hint(Status node) {
-        return decode(node.hasHintAdvice(), node.getHintAdvice(), node.getHint());
+        return decode(node.getHintAdvice());
     }
 
     /** Returns why a node cannot use its newer TLS files. */

@@ -78,7 +78,6 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
                     "kv",
                     "undo",
                     "clients",
-                    "lease",
                     "import",
                     "export",
                     "bench",

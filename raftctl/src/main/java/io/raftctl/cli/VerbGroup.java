@@ -62,10 +62,5 @@ public abstract class VerbGroup extends Verb {
             listed.put(name, heading);
             return name.equals(typed);
         }
-
-        /** Returns whether the user typed this alias. Aliases do not appear in the help. */
-        public boolean isAlias(String name) {
-            return name.equals(typed);
-        }
     }
 }

@@ -85,7 +85,11 @@ public interface NodeFacts {
     /** Returns the node's failed peer connections, such as {@code n3: connection refused}. */
     default List<String> problems() {
         Status status = view().status();
-        return status == null ? List.of() : status.getProblemsList();
+        return status == null
+                ? List.of()
+                : WireAdvice.linkProblems(status).stream()
+                        .map(LinkProblem::toString)
+                        .toList();
     }
 
     /**

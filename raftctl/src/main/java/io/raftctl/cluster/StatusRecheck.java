@@ -75,10 +75,10 @@ final class StatusRecheck {
     private void replaceLinks(NodeView node, Status later) {
         int index = indexOf(node);
         Sighting first = sightings.get(index);
+        // The replay of a recording would turn the outdated text into broken links again.
         Status.Builder status = requireNonNull(first.status()).toBuilder()
                 .clearProblems()
                 .clearBrokenLinks()
-                .addAllProblems(later.getProblemsList())
                 .addAllBrokenLinks(later.getBrokenLinksList());
         sightings.set(index, first.withStatus(status.build()));
     }

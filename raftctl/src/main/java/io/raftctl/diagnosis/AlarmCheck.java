@@ -93,7 +93,6 @@ record AlarmCheck(ClusterView view, Audience audience) {
             case CERTIFICATE_EXPIRES ->
                 finding.startingWithAWord().groupedBy(tls.getValidUntilMs());
             case CERTIFICATE_UNUSABLE -> finding.groupedBy(tls.getProblem());
-            case CERTIFICATE_CONSTRAINT -> finding.groupedBy(tls.getViolation());
             case RELOAD_FAILED -> finding.groupedBy(tls.getFailedReload());
             case RULE_MATCHES_NOTHING -> finding.startingWithAWord().groupedBy(tls.getFlawedRule());
             case ACCEPTS_PLAIN, ACCEPTS_ANONYMOUS -> finding.groupedBy();

@@ -148,7 +148,6 @@ public enum FindingCode {
     CERTIFICATE_UNUSABLE(warning().withStep().lasting()),
     ACCEPTS_PLAIN(warning().withStep().lasting()),
     ACCEPTS_ANONYMOUS(warning().withStep().lasting()),
-    CERTIFICATE_CONSTRAINT(warning().withStep().lasting()),
     RELOAD_FAILED(warning().withStep().lasting()),
     RULE_MATCHES_NOTHING(warning().withStep().lasting()),
     SNAPSHOT_DAMAGED(warning().lasting()),

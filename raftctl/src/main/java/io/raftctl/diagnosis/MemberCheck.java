@@ -72,7 +72,9 @@ record MemberCheck(ClusterView view, Audience audience) {
         boolean uninvited =
                 status.getCluster().isEmpty() && !node.isVoter() && !view.hasCommittedMembers();
         if (node.progress() != null && !node.progress().reachable() && !uninvited) {
-            return cutOff(node, status.getCluster().isEmpty() ? "" : status.getHint());
+            return cutOff(
+                    node,
+                    status.getCluster().isEmpty() ? "" : WireAdvice.hint(status).toString());
         }
         if (view.isLeaderStalled()) {
             return null;

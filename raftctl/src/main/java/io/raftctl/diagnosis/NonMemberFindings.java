@@ -178,7 +178,7 @@ public final class NonMemberFindings {
     private static Finding waiting(Answer nonMember) {
         String name = nonMember.name();
         boolean forming = MemberState.FORMING.is(nonMember.status().getState());
-        String hint = nonMember.status().getHint();
+        String hint = WireAdvice.hint(nonMember.status()).toString();
         String address = nonMember.node().address();
         Finding finding = forming
                 ? Finding.of(

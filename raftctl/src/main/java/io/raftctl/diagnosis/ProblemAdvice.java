@@ -93,7 +93,7 @@ record ProblemAdvice(ClusterView view, boolean hasKeys) {
         Status status = node.status();
         if (status != null
                 && status.getLeader().equals(view.leader())
-                && status.getProblemsCount() == 0
+                && status.getBrokenLinksCount() == 0
                 && status.getRoundTripsCount() > 0
                 && status.getFaults().getLinksCount() == 0
                 && node.progress() != null

@@ -10,8 +10,10 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftctl.status.StatusDocument;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.LinkProblem;
 import io.raftd.text.NameColumn;
 import io.raftd.text.Step;
 
@@ -43,7 +45,11 @@ record NodeDocument(NodeFacts item, SuggestedCommands commands) implements Docum
         StatusDocument.node(json, node());
         Status status = Objects.requireNonNullElse(node().status(), Status.getDefaultInstance());
         json.strings("alarms", status.getAlarmsList())
-                .strings("connectionProblems", status.getProblemsList())
+                .strings(
+                        "connectionProblems",
+                        WireAdvice.linkProblems(status).stream()
+                                .map(LinkProblem::toString)
+                                .toList())
                 .strings("problems", problems());
         NodeActivity activity = item.activity();
         if (activity == null || !activity.now().hasProcess()) {

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.ChangePlan;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.SharedOptions;
@@ -12,9 +13,9 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl kv compact}, which drops old revisions from the cluster's history of
@@ -56,11 +57,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
                     "the history begins at revision " + oldest,
                     "it begins at revision " + revision);
             if (revision <= oldest) {
-                globals()
-                        .output()
-                        .print(
-                                "unchanged",
-                                members(false, requests.keepsHistory() ? oldest : null));
+                globals().output().print("unchanged", members(false, oldest));
             } else if (plan.confirmOrPrint(globals(), dryRun, members(true, revision))) {
                 compact(requests);
             }
@@ -84,7 +81,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private Consumer<Json> members(boolean changes, @Nullable Long oldest) {
+    private Consumer<Json> members(boolean changes, long oldest) {
         return json -> json.change(dryRun, changes).put("oldestRevision", oldest);
     }
 }

@@ -5,14 +5,11 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TypedKey;
 import io.raftctl.cli.Verb;
-import io.raftctl.cluster.Store;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
-import io.raftd.protocol.wire.HistoryOp;
-import io.raftd.protocol.wire.Request;
 import io.raftd.text.Step;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -23,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * cluster's history.
  */
 final class KvHistoryCommand extends Verb implements Callable<Integer> {
-    private @Nullable String key;
-    private boolean enable;
+    private String key = "";
 
     /** A change, with the index of the log entry that made it, if that is known. */
     private record Change(KeyValue kv, @Nullable Long index) {}
@@ -37,43 +33,16 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                         + " back the history reaches. The exit code is 7 if the history has no"
                         + " change of the key.",
                 "INDEX is the log entry that made the change, which 'raftctl undo' takes.");
-        syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
-        syntax.option("--enable")
-                .about("make sure that the history is on, as it is by default")
-                .flag(on -> enable = on);
+        syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.examples("raftctl kv history greeting", "raftctl kv history greeting -o json");
     }
 
     @Override
     public Integer call() {
-        if (enable == (key != null)) {
-            throw Failure.usage(enable ? "KEY cannot be used with --enable" : "KEY is missing")
-                    .withNext(Step.run("kv", "history", enable ? "--enable" : "KEY"));
-        }
         try (ClusterClient client = globals().clients().forBulk()) {
-            KvRequests requests = new KvRequests(globals(), client);
-            if (key == null) {
-                enable(requests);
-            } else {
-                list(requests, key);
-            }
+            list(new KvRequests(globals(), client), key);
             return 0;
         }
-    }
-
-    private void enable(KvRequests requests) {
-        boolean changed = !requests.keepsHistory();
-        if (changed) {
-            Request.Builder request = Request.newBuilder();
-            request.getHistoryBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
-            requests.written(Store.of(requests.client()).attempt(request));
-            globals().invocation().changed();
-        }
-        globals()
-                .output()
-                .print(
-                        changed ? "The cluster now keeps a history of changes" : "unchanged",
-                        json -> json.put("changed", changed));
     }
 
     private void list(KvRequests requests, String name) {
@@ -94,7 +63,6 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
             any |= add(listing, page);
         }
         if (!any) {
-            requests.requireHistory();
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             "no change of '" + name + "' is kept; the history begins at revision "

@@ -17,14 +17,13 @@ import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Step;
 
 /**
  * Adds to the {@link Store} what only the {@code raftctl kv} verbs need: errors that explain a
- * missing revision or history.
+ * missing revision.
  */
 record KvRequests(Globals globals, ClusterClient client) {
     static KeySpan key(ByteString key) {
@@ -123,23 +122,8 @@ record KvRequests(Globals globals, ClusterClient client) {
             throw KvFailures.future(revision, rejection.getRevision());
         }
         if (rejection.getCause() == Rejection.Cause.COMPACTED) {
-            requireHistory();
             throw KvFailures.compacted(revision, rejection.getRevision());
         }
         return Failure.check(outcome).response();
-    }
-
-    /** Returns false only under a leader of 1.4.0, which starts the history on demand. */
-    boolean keepsHistory() {
-        Request.Builder status = Request.newBuilder().setStatus(StatusQuery.getDefaultInstance());
-        return read(status, 0).getStatus().getCoordination().getHistoryLimitBytes() > 0;
-    }
-
-    void requireHistory() {
-        if (!keepsHistory()) {
-            throw new Failure(ErrorCode.NOT_FOUND, "the cluster keeps no history yet")
-                    .withNext(Step.note("to keep changes from now on:")
-                            .command("kv", "history", "--enable"));
-        }
     }
 }

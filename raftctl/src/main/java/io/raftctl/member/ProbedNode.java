@@ -148,7 +148,7 @@ record ProbedNode(Endpoint address, Status status) {
 
     /**
      * Fails if another process answers with this node's disk id at the member's stored address. A
-     * copy does not notice that itself if its release is older, or if it has an outdated address.
+     * copy does not notice that itself if it has an outdated address.
      */
     void checkIsNoCopy(NodeView member, Globals globals) {
         Status there = ask(Endpoint.parse(member.address()), BRIEFLY, globals)

@@ -15,8 +15,7 @@ public final class ReadLeaseCommand extends VerbGroup {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Let the leader answer reads without asking a quorum",
-                "'raftctl lease' is an alias for this verb. For the leases of keys, see"
-                        + " 'raftctl leases'.");
+                "For the leases of keys, see 'raftctl leases'.");
         syntax.examples(
                 "raftctl read-lease show",
                 "raftctl read-lease on --duration 500ms --dry-run",

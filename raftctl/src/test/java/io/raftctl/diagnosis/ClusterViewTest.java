@@ -14,6 +14,7 @@ import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Sighting;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.AdviceInfo;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
@@ -262,7 +263,8 @@ class ClusterViewTest {
                 .setDisk(Uuids.bytes(new UUID(9, 9)))
                 .setAddress("n3:1")
                 .setState("waiting")
-                .setHint("run: raftctl member replace n3 n3");
+                .setHintAdvice(
+                        AdviceInfo.newBuilder().setProblem("run: raftctl member replace n3 n3"));
         ClusterView view = viewOf(leader("n1", 3), follower("n2", 3, "n1"), answer(wiped));
         assertThat(view.nodes()).hasSize(4);
         NodeView member = requireNonNull(view.member("n3"));

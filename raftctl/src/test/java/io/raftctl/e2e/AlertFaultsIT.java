@@ -251,11 +251,6 @@ class AlertFaultsIT {
     @Test
     void watchThatIsNotRead() throws Throwable {
         cluster.start(daemons);
-        Request.Builder enable = Request.newBuilder();
-        enable.getHistoryBuilder().getEnableBuilder();
-        try (ClusterClient client = daemons.client(ProcessCluster.BOUND)) {
-            assertThat(client.call(enable.build(), ByteString.EMPTY).ok()).isTrue();
-        }
         record("RaftdWatchesCancelled", this::overflowWatch, NOTHING);
     }
 

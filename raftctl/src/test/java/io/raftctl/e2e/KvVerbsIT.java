@@ -87,7 +87,6 @@ class KvVerbsIT {
         run("""
             kv put old 1
             kv history old
-            kv history --enable
             kv txn --absent owner --put owner alice
             kv txn --absent owner --put owner alice
             kv txn --expect old 1 --expect owner bob --del old

@@ -121,9 +121,9 @@ class MembershipIT {
      * leader dies.
      */
     private void readWithLease(BackgroundWriter writer) {
-        Ended on = daemons.succeed("lease", "on");
+        Ended on = daemons.succeed("read-lease", "on");
         assertThat(on.out()).contains("the leader uses 990 ms");
-        assertThat(daemons.succeed("lease", "on").out()).isEqualTo("unchanged\n");
+        assertThat(daemons.succeed("read-lease", "on").out()).isEqualTo("unchanged\n");
         assertThat(daemons.inside("events", "--type", "config_changed").out())
                 .contains("; read lease 1 s");
         List<String> ids = List.of("n2", "n3", "n4");
@@ -142,10 +142,10 @@ class MembershipIT {
     }
 
     private void turnTheLeaseOff(BackgroundWriter writer) {
-        JsonObject lease = daemons.look("lease", "show").getAsJsonObject("lease");
+        JsonObject lease = daemons.look("read-lease", "show").getAsJsonObject("lease");
         assertThat(lease.get("durationMs").getAsLong()).isEqualTo(1000);
-        daemons.succeed("lease", "off");
-        assertThat(daemons.look("lease", "show").get("lease").isJsonNull()).isTrue();
+        daemons.succeed("read-lease", "off");
+        assertThat(daemons.look("read-lease", "show").get("lease").isJsonNull()).isTrue();
         checkReads(List.of("n2", "n3", "n4"));
         writer.awaitMore(5);
     }

@@ -169,32 +169,6 @@ class OwnedByAScriptIT extends ScriptedNode {
         assertThat(succeed("raftctl member update n1 " + address).out()).isEqualTo("unchanged\n");
     }
 
-    /** Release 1.4.0 notes no settings in its lock. */
-    @Test
-    void checkNamesWhatMeansSomethingElseAfterAnUpgrade() {
-        String check = "cd etc; "
-                + node.replaceFirst("raftd", "raftd check").replace("data n1", "data ../n1")
-                + " --config a.toml";
-        succeed("mkdir etc; echo 'log-file = \"a.log\"' >etc/a.toml; " + start
-                + " --config etc/a.toml");
-        assertThat(succeed(check).err()).doesNotContain("1.4.0");
-        succeed("grep -v ^settings n1/.raftd >note; cat note >n1/.raftd");
-        assertThat(succeed(check).err())
-                .contains(
-                        "log-file was %s/a.log in 1.4.0, and is now %1$s/etc/a.log".formatted(dir));
-
-        assertThat(succeed(check).err()).doesNotContain("heap");
-        assertThat(succeed("RAFTD_JAVA_OPTS=-Xmx128m; " + check).err())
-                .contains("has a heap of 256 MiB, but gets 128 MiB", "add -Xmx256m");
-
-        succeed("raftctl tls init pki n1=" + address);
-        String open =
-                check.replace("--listen 127.0.0.1", "--advertise " + address + " --listen 0.0.0.0")
-                        + " --tls ../pki/n1 --client-certs optional";
-        assertThat(run(open).err()).contains("clients without a certificate are refused");
-        assertThat(run(open + " --insecure").err()).doesNotContain("are refused");
-    }
-
     @Test
     void nodeThatIsListedElsewhereSaysWhyItFormsNoCluster() {
         String elsewhere = "127.0.0.1:" + FreePorts.one();

@@ -123,7 +123,6 @@ class BystanderIT {
         List<String> failures;
         try (var raftd = new SizedCluster(Trial.CHECKOUT, directory, setting.keys(), hardware)) {
             raftd.form();
-            raftd.look("kv", "history", "--enable");
             List<Trial.Node> nodes = LiveCluster.ids(3).stream()
                     .map(id -> new Trial.Node(
                             Endpoint.parse(raftd.get(id).address()),

@@ -60,7 +60,6 @@ final class MixTrial extends LiveCluster implements ProcessCluster {
         launchAll();
         awaitHealthy();
         await().atMost(BOUND).until(() -> inside("leader", "transfer", "n1").exit() == 0);
-        look("kv", "history", "--enable");
         try (var clients = new MixClients(mix, id -> Endpoint.parse(get(id).address()))) {
             clients.connect(this);
             setDisks(mix.megabytesPerSecond(), mix.fsyncMs());

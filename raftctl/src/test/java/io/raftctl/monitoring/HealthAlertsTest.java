@@ -133,7 +133,6 @@ class HealthAlertsTest {
                         n -> n.follower.getCoordinationBuilder().setHistoryShort(true));
             case ACCEPTS_PLAIN,
                     ACCEPTS_ANONYMOUS,
-                    CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
                     RULE_MATCHES_NOTHING,
                     SNAPSHOT_DAMAGED -> alarm("RaftdDegraded", reason.name());

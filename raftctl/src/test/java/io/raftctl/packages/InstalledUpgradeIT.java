@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sets up a cluster of the last release as its own production.md says, on machines that have only
- * Java 17. Then runs the commands of upgrade.md.
+ * Sets up a cluster of the last release as its own production.md says. Then runs the commands of
+ * upgrade.md.
  */
 @Tag("packages")
 class InstalledUpgradeIT {
@@ -47,16 +47,15 @@ class InstalledUpgradeIT {
         Path old = BuiltPackages.ofLastRelease();
         List<Bash> servers = new ArrayList<>();
         for (int number = 1; number <= 3; number++) {
-            servers.add(network.boot(Debian.BOOKWORM, number));
+            servers.add(network.boot(Debian.TRIXIE, number));
         }
-        Bash workstation = network.boot(Debian.BOOKWORM, 9, "--bind-ro=" + old + ":/old");
-        Debian.BOOKWORM.installJava(workstation);
+        Bash workstation = network.boot(Debian.TRIXIE, 9, "--bind-ro=" + old + ":/old");
+        Debian.TRIXIE.installJava(workstation);
         workstation.run("mkdir -p raftctl/target; cp -r /dist new; cp /old/*_all.deb new");
         workstation.run(setUp(old));
-        servers.getFirst().run("echo JAVA_HOME=/usr/lib/jvm/default-java >>/etc/default/raftd");
         String oldVersion = workstation.run("dpkg-deb -f /old/*_all.deb Version");
         String newVersion = workstation.run("dpkg-deb -f /dist/*_all.deb Version");
-        assertAllRun(servers, oldVersion, "/usr/lib/jvm/java-17");
+        assertAllRun(servers, oldVersion, "/usr/lib/jvm/java-25");
         Path log = directory.resolve("client.log");
         Process client = workstation.start(CLIENT, log);
 
@@ -68,7 +67,7 @@ class InstalledUpgradeIT {
 
         String back = unattended(PageScript.of("upgrade.md", "Go back"));
         System.out.println(workstation.run("cd new; . ./session\n" + back));
-        assertAllRun(servers, oldVersion, "/usr/lib/jvm/java-17");
+        assertAllRun(servers, oldVersion, "/usr/lib/jvm/java-25");
 
         workstation.run("touch stop");
         assertThat(client.waitFor()).as(Files.readString(log)).isZero();

@@ -47,18 +47,6 @@ class ReadLeaseCommandTest {
     }
 
     @Test
-    void leaseWorksAsHiddenAlias() {
-        Result before = cluster.cli().run("lease", "on", "--dry-run");
-        assertThat(before.exit()).as(before.err()).isZero();
-        assertThat(before.out()).isEqualTo(lease("on", "--dry-run").out());
-        assertThat(cluster.cli().run("lease").exit()).isEqualTo(2);
-        assertThat(cluster.cli().run("help", "lease").out()).contains("raftctl lease");
-        assertThat(cluster.cli().run("--help").out())
-                .contains(" read-lease,")
-                .doesNotContainPattern(" lease\\b");
-    }
-
-    @Test
     void defaultsToOneSecondAndOnePercentDrift() {
         Result on = lease("on");
         assertThat(on.exit()).as(on.err()).isZero();

@@ -142,7 +142,6 @@ class SnapshotInstallCommandTest {
         assertThat(result.json().get("installed").isJsonNull()).isTrue();
     }
 
-    /** A leader of 1.4.0 says nothing about it, which reads as false. */
     @ParameterizedTest
     @CsvSource({"false, 0", "true, 5"})
     void leadersOwnSnapshotCountsUnlessItDelaysNoPeer(boolean delaysNoPeer, int exit) {

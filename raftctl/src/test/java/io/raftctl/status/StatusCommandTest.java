@@ -340,22 +340,22 @@ class StatusCommandTest {
 
     @Test
     void showsAMemberOfAnOlderReleaseAsRefused() {
-        cluster.node(3).announce("1.3.0");
+        cluster.node(3).announce("1.4.0");
         assertThat(cluster.cli().run("status").out())
                 .containsPattern("n3 .* refused")
-                .contains("n3 runs raftd 1.3, and this release needs 1.4.0 or newer")
-                .contains("upgrade all nodes to 1.4.0 first");
+                .contains("n3 runs raftd 1.4, and this release needs 2.0.0 or newer")
+                .contains("upgrade all nodes to 2.0.0 first");
     }
 
     @ParameterizedTest
     @CsvSource({"status, 3", "member list, 3", "kv get a, 6", "kv put a 1, 6"})
     void refusesAClusterOfAnOlderRelease(String command, int exit) {
         for (int i = 1; i <= 3; i++) {
-            cluster.node(i).announce("1.3.0");
+            cluster.node(i).announce("1.4.0");
         }
         Result result = cluster.cli().run(command.split(" "));
         assertThat(result.exit()).as(result.toString()).isEqualTo(exit);
-        assertThat(result.err()).contains("runs raftd 1.3", "upgrade all nodes to 1.4.0 first");
+        assertThat(result.err()).contains("runs raftd 1.4", "upgrade all nodes to 2.0.0 first");
         if (command.startsWith("kv")) {
             assertThat(result.err()).containsOnlyOnce("upgrade all nodes");
         }

@@ -33,8 +33,6 @@ class HistoryUpgradeIT {
         Release earlier = Release.LAST;
         daemons.bootstrap(1, node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();
-        assertThat(earlier.ctl(daemons, "feature-level", "raise", "--yes").exit())
-                .isZero();
         write(1100);
         for (Release next : List.of(Release.CURRENT, earlier, Release.CURRENT)) {
             restartWith(next);

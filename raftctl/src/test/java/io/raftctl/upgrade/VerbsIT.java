@@ -145,9 +145,6 @@ class VerbsIT {
         for (Pair pair : pairs) {
             pair.nodes.bootstrap(3);
             pair.nodes.awaitHealthy();
-            // Only with a history does a cluster of 1.4.0 count the revisions as a new one does.
-            pair.nodes.succeed("kv", "history", "--enable");
-            pair.nodes.succeed("feature-level", "raise", "--yes");
             pair.nodes.succeed("leader", "transfer", "n1");
         }
         List<String> differences = new ArrayList<>(differences(pairs, VERBS));

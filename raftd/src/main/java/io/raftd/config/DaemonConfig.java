@@ -349,7 +349,7 @@ public record DaemonConfig(
     }
 
     /** A node may serve anybody if no other machine can reach it, or if its operator says so. */
-    static boolean mayBeOpen(SettingValues options, Endpoint listen) {
+    private static boolean mayBeOpen(SettingValues options, Endpoint listen) {
         return options.isOn(Setting.INSECURE) || host(listen).isLoopbackAddress();
     }
 

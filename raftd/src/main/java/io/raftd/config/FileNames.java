@@ -96,8 +96,8 @@ final class FileNames {
 
     /**
      * Throws InvalidInputException if a file's relative {@code data} leads to no node, but would if
-     * it were relative to the working directory, as it was up to release 1.4.0, or to the file that
-     * a link leads to. The node would otherwise start without its data.
+     * it were relative to the working directory or to the file that a link leads to. The node would
+     * otherwise start without its data.
      */
     static Path requireNotElsewhere(Path data, Path typed, Path file) {
         List<Path> others = new ArrayList<>(List.of(typed.toAbsolutePath()));

@@ -12,7 +12,7 @@ public enum OptionGroup {
     SECURITY(
             "Security",
             "tls insecure client-certs token-ttl accept-plain cacert cert key peer-cacert"
-                    + " peer-cert peer-key local-tls tls-min-version enforce-ca-constraints"),
+                    + " peer-cert peer-key local-tls tls-min-version"),
     ELECTIONS("Elections", "election-timeout heartbeat leader-priority"),
     DISK("Disk", "keep-log keep-log-size history snapshot-log-size snapshot-entries segment-size"),
     LIMITS("Limits", "max-state max-request max-txn-ops"),

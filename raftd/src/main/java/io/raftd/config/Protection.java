@@ -131,9 +131,4 @@ public record Protection(Map<String, String> entries) {
             return false;
         }
     }
-
-    /** Returns whether connections without TLS are refused. */
-    public boolean refusesPlain() {
-        return entries.containsKey(Setting.ACCEPT_PLAIN.key());
-    }
 }

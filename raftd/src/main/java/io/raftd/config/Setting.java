@@ -84,8 +84,6 @@ public enum Setting {
             "1.2",
             "The oldest version of TLS that clients may use: 1.2 or 1.3. Nodes and raftctl"
                     + " always use 1.3."),
-    ENFORCE_CA_CONSTRAINTS(
-            null, null, "Has no effect, because a CA's constraints are always enforced."),
     CLIENT_CERTS(
             "MODE",
             "required",

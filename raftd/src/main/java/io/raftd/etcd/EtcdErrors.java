@@ -122,8 +122,7 @@ final class EtcdErrors {
     }
 
     private static RpcStatus byCode(Response response) {
-        ErrorCode code = ErrorCode.of(
-                response.getPreciseCode() == 0 ? response.getCode() : response.getPreciseCode());
+        ErrorCode code = ErrorCode.of(response.getCode());
         String own = "raftd: " + response.getMessage();
         return switch (code == null ? ErrorCode.FAILED : code) {
             case NO_LEADER -> NO_LEADER;

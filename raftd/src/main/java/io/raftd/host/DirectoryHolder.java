@@ -131,16 +131,14 @@ record DirectoryHolder(
         if (state == null) {
             return null;
         }
-        List<String> missing = state.settings() == null
-                ? lackedByOlderRelease(wanted, state)
-                : wanted.missingIn(state.settings().protection());
+        List<String> missing = wanted.missingIn(state.settings().protection());
         return missing.isEmpty() ? null : Protection.notInEffect(state.id(), missing, data);
     }
 
     /** Returns the wanted settings that only a restart can apply, or null if that is unknown. */
     @Nullable
     List<String> needsRestart(SettingValues wanted) {
-        if (state == null || state.settings() == null) {
+        if (state == null) {
             return null;
         }
         NodeCommandLine node = commandLine();
@@ -150,7 +148,7 @@ record DirectoryHolder(
     }
 
     /**
-     * Returns the addresses at which the node listens. If it notes no settings, its command line
+     * Returns the addresses at which the node listens. If it has noted none, its command line
      * stands in for them, or else {@code presumed}.
      */
     List<Endpoint> ports(SettingValues presumed) {
@@ -167,20 +165,6 @@ record DirectoryHolder(
                 .filter(address -> !address.isEmpty())
                 .map(Endpoint::parse)
                 .toList();
-    }
-
-    /**
-     * Release 1.4.0 notes no settings, so they are taken from its command line. Its file may have
-     * been edited since the start, which shows at least if the port should refuse plain text.
-     */
-    private List<String> lackedByOlderRelease(Protection wanted, RunState noted) {
-        if (wanted.refusesPlain() && PortProbe.acceptsPlain(noted.listen())) {
-            return List.of("tls");
-        }
-        NodeCommandLine node = commandLine();
-        return node == null || node.hasHiddenFile()
-                ? List.of()
-                : wanted.missingIn(Protection.of(node.settingsWith(Map.of())));
     }
 
     boolean is(RunState.Phase phase) {

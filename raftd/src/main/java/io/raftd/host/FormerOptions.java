@@ -33,7 +33,7 @@ public final class FormerOptions {
     }
 
     /** Returns what the last node on a directory has noted there, or null. */
-    static @Nullable RunState lastRun(Path data) {
+    private static @Nullable RunState lastRun(Path data) {
         for (Path lock : DirectoryLock.files(data)) {
             try {
                 RunState state = DirectoryHolder.noteOf(lock);

@@ -154,12 +154,9 @@ public final class InitCommands {
         }
     }
 
-    /** If the node notes no settings, they may have changed. */
+    /** If the node has noted no state, its settings may have changed. */
     private static boolean hasSameSettings(@Nullable RunState before, @Nullable RunState after) {
-        return before != null
-                && after != null
-                && before.settings() != null
-                && before.settings().equals(after.settings());
+        return before != null && after != null && before.settings().equals(after.settings());
     }
 
     private Outcome hangUp(DirectoryHolder holder, LocalProcess process, String remark)

@@ -3,7 +3,6 @@ package io.raftd.host;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftd.units.Quantities;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,14 +51,6 @@ record LocalProcess(ProcessHandle handle) {
         }
         int main = words.indexOf(MAIN_CLASS);
         return main < 0 ? null : words.subList(main + 1, words.size());
-    }
-
-    /** Returns the bytes that the JVM's command line allows its heap, if it has {@code -Xmx}. */
-    Optional<Long> maxHeap() {
-        return words("cmdline").reversed().stream()
-                .filter(word -> word.matches("-Xmx\\d+[kmgKMG]?"))
-                .findFirst()
-                .map(flag -> Quantities.bytes(flag.substring("-Xmx".length())));
     }
 
     Map<String, String> environment() {

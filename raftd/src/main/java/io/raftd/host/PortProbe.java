@@ -51,15 +51,6 @@ public final class PortProbe {
         }
     }
 
-    /** Returns whether a node at the address welcomes a client without TLS. */
-    static boolean acceptsPlain(Endpoint address) {
-        try {
-            return greet(new InetSocketAddress(address.host(), address.port())) != null;
-        } catch (IOException notRaftd) {
-            return false;
-        }
-    }
-
     /**
      * Throws ExitException if the address could not be bound even after those in {@code released}
      * were. If one of them is in the way, only the host can be checked.

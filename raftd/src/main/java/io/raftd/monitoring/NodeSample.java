@@ -5,6 +5,7 @@ import io.raftd.names.MemberState;
 import io.raftd.names.NodeRole;
 import io.raftd.node.Checkpoint;
 import io.raftd.node.NodeCondition;
+import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
 import java.util.ArrayList;
@@ -64,7 +65,8 @@ public record NodeSample(
     /** Describes the node in one line, such as {@code follower, term 4, lag 0, leader n1}. */
     String summary() {
         if (status.getRole().isEmpty()) {
-            return status.getState() + ": " + TerminalText.escape(status.getHint());
+            return status.getState() + ": "
+                    + TerminalText.escape(WireAdvice.hint(status).toString());
         }
         String state =
                 MemberState.MEMBER.is(status.getState()) ? "" : " (" + status.getState() + ")";

@@ -62,8 +62,7 @@ class TlsConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"enforce-ca-constraints=false,false", "insecure=true,true", "accept-plain=true,true"
-    })
+    @CsvSource({"insecure=false,false", "insecure=true,true", "accept-plain=true,true"})
     void reachableNodeIsOpenOnlyOnRequest(String setting, boolean open) throws IOException {
         DaemonConfig config = parse("n2", "tls='DIR';client-certs='optional';" + setting);
         assertThat(requireNonNull(config.tls()).accepted().open()).isEqualTo(open);

@@ -12,9 +12,7 @@ class AlarmsTest {
     private final ServerFixture node = new ServerFixture();
 
     @ParameterizedTest
-    @EnumSource(
-            names = {"UNKNOWN", "CERTIFICATE_CONSTRAINT"},
-            mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
     void eachConditionRaisesOnlyItsOwnAlarm(AlarmCode alarm) {
         switch (alarm) {
             case NO_SPACE -> node.diskFull = true;

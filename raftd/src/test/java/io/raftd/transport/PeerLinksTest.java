@@ -159,13 +159,13 @@ class PeerLinksTest {
 
     @Test
     void aNodeOfTooOldAReleaseIsRefusedInBothDirections() {
-        TestNode n2 = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, "1.3.0");
+        TestNode n2 = new TestNode(SampleMessages.N2, SampleMessages.CLUSTER, "1.4.0");
         open.add(n2);
         n1.connect(n2.member());
         n2.connect(n1.member());
         String why =
-                "n2 runs raftd 1.3, and this release needs 1.4.0 or newer; next: upgrade all nodes"
-                        + " to 1.4.0 first, or stop them all and start this release on their data";
+                "n2 runs raftd 1.4, and this release needs 2.0.0 or newer; next: upgrade all nodes"
+                        + " to 2.0.0 first, or stop them all and start this release on their data";
         await().atMost(SOON).untilAsserted(() -> assertThat(n1.problems()).containsExactly(why));
         await().atMost(SOON)
                 .untilAsserted(() ->

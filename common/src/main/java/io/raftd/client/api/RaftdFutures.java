@@ -4,7 +4,6 @@ import io.raftd.keys.LockKeys;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.Delete;
 import io.raftd.protocol.wire.Fence;
-import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Increment;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
@@ -187,12 +186,9 @@ public final class RaftdFutures {
 
     /** See {@link RaftdClient#watch(Keys, WatchOptions)}. */
     public CompletableFuture<KeyWatch> watch(Keys keys, WatchOptions options) {
-        Request.Builder enable = Request.newBuilder();
-        enable.getHistoryBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
         return ClusterCalls.handOver(
-                calls.send(enable)
-                        .thenCompose(enabled ->
-                                calls.reads.page(TxnOp.get(keys).keysOnly().limit(1)))
+                calls.reads
+                        .page(TxnOp.get(keys).keysOnly().limit(1))
                         .thenApply(now -> new KeyWatch(calls, keys, options, now.revision())),
                 executor,
                 KeyWatch::close);

@@ -38,8 +38,6 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         + WireAdvice.problem(node.getTls()).summary();
             case ACCEPTS_PLAIN -> id + " accepts connections without TLS";
             case ACCEPTS_ANONYMOUS -> id + " gives full access to clients without a certificate";
-            case CERTIFICATE_CONSTRAINT ->
-                id + " accepts what a CA forbids: " + node.getTls().getViolation();
             case RELOAD_FAILED ->
                 id
                         + " could not reload its configuration, and keeps"
@@ -103,8 +101,6 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         Step.of("add the user root and the others, then:")
                                 .command("auth", "enable"),
                         Step.note("or restart " + id + " without --client-certs optional"));
-            case CERTIFICATE_CONSTRAINT ->
-                List.of(Step.of("replace that certificate before you upgrade " + id));
             case RELOAD_FAILED ->
                 List.of(
                         Step.of("correct the file (raftd check tests it), then send " + id

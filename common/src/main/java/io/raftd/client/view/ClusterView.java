@@ -339,7 +339,7 @@ public record ClusterView(
     public List<BrokenLink> brokenLinks() {
         List<NodeView> members = members();
         return members.stream()
-                .filter(from -> from.status() != null && from.status().getProblemsCount() > 0)
+                .filter(from -> from.status() != null && from.status().getBrokenLinksCount() > 0)
                 .flatMap(from -> members.stream()
                         .filter(to -> !to.equals(from))
                         .flatMap(to -> Stream.ofNullable(BrokenLink.between(from, to))))

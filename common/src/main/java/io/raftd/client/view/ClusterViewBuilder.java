@@ -419,8 +419,9 @@ final class ClusterViewBuilder {
     }
 
     private Advice nonMemberProblem(Status status) {
-        if (!status.getHint().isEmpty()) {
-            return WireAdvice.hint(status);
+        Advice hint = WireAdvice.hint(status);
+        if (!hint.equals(Advice.NONE)) {
+            return hint;
         }
         return isForeign(status)
                 ? Advice.of("belongs to another cluster, " + text(status.getCluster()))

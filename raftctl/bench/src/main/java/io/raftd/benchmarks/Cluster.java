@@ -39,7 +39,6 @@ final class Cluster implements AutoCloseable {
         for (int node = 0; node < Subject.NODES; node++) {
             start(node);
         }
-        subject.prepare(port(leader()));
         try (Client client = subject.connect(port(leader()))) {
             await(() -> client.create("key", SMALL).thenApply(done -> true).get(10, SECONDS));
         }

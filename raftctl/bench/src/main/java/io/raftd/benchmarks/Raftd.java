@@ -71,13 +71,6 @@ record Raftd(String name, Path checkout, Path pki, String javaOptions) implement
                 port, pki == null ? null : TlsCredentials.load(TlsFiles.in(pki.resolve("admin"))));
     }
 
-    @Override
-    public void prepare(int port) throws IOException {
-        try (RaftdConnection connection = connect(port)) {
-            connection.enableHistory().join();
-        }
-    }
-
     /** Runs a verb of raftctl, whose words are split at spaces. */
     JsonObject json(int port, String words) throws IOException {
         String output = Programs.output(new ProcessBuilder(verb(port, words + " -q -o json")));

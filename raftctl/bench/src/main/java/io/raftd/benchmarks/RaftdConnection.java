@@ -5,7 +5,6 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterMemory;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Get;
-import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
@@ -36,12 +35,6 @@ final class RaftdConnection implements Client {
                 .filter(reply -> reply.endpoint().equals(node))
                 .anyMatch(reply ->
                         reply.outcome().response().getStatus().getRole().equals("leader"));
-    }
-
-    CompletableFuture<?> enableHistory() {
-        HistoryOp.Builder enable =
-                HistoryOp.newBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
-        return call(Request.newBuilder().setHistory(enable), ByteString.EMPTY);
     }
 
     @Override

@@ -27,9 +27,6 @@ interface Subject {
 
     Client connect(int port) throws IOException;
 
-    /** Runs once, when a new cluster has its leader at this port. */
-    default void prepare(int port) throws IOException {}
-
     /** Returns the system's own command for a verb of raftctl at this port, or nothing. */
     default List<String> verb(int port, String words) {
         return List.of();

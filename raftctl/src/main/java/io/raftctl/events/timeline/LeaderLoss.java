@@ -294,7 +294,7 @@ final class LeaderLoss {
             // time of the removal, which is null if there was none.
             return removedMs;
         }
-        Long ms = end == null || end.is(EventType.STARTED) || mayHavePaused()
+        Long ms = end == null || end.is(EventType.STARTED)
                 ? goneMs
                 : Objects.requireNonNullElse(pausedAt(), end.timeMs());
         boolean aligned = next != null && next.votes().contains(former.leader());
@@ -328,20 +328,6 @@ final class LeaderLoss {
                 .orElse(null);
     }
 
-    /**
-     * Returns whether the leader was probably paused, although its journal does not say so. This
-     * applies only to a leader of release 1.0.0, which does not record pauses. That release is
-     * recognized by the absence of {@code quorum_changed} events in the leader's term. The sign of
-     * a pause is that the leader stepped down long after the voters last heard from it.
-     */
-    private boolean mayHavePaused() {
-        return former.events().ofLeader(EventType.QUORUM_CHANGED) == null
-                && end != null
-                && end.is(EventType.STEPPED_DOWN)
-                && !contacts.isEmpty()
-                && end.timeMs() - Collections.max(contacts.values()) > Outage.SHORTEST_MS;
-    }
-
     private @Nullable Long pausedAt() {
         return end == null || !end.is(EventType.STEPPED_DOWN)
                 ? null
@@ -369,9 +355,7 @@ final class LeaderLoss {
         if (dateMs != null) {
             return dateMs;
         }
-        return mayHavePaused()
-                ? Collections.max(contacts.values())
-                : contacts.values().stream().reduce(aliveMs, Math::max);
+        return contacts.values().stream().reduce(aliveMs, Math::max);
     }
 
     /** Returns the period in which this leader led, from its election to its loss. */
@@ -445,10 +429,7 @@ final class LeaderLoss {
         if (end.is(EventType.STOPPING)) {
             return Kind.STOPPED;
         }
-        if (pausedAt() != null) {
-            return Kind.PAUSED;
-        }
-        return mayHavePaused() ? Kind.SILENT : null;
+        return pausedAt() == null ? null : Kind.PAUSED;
     }
 
     /**

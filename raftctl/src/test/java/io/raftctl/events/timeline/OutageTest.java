@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how outages (times without commits) are found in the nodes' recorded events, and how they
- * are described. A test that adds no {@code quorum_changed} event imitates nodes of release 1.0.0,
- * which do not record that event.
+ * are described.
  */
 class OutageTest {
     private final JournalFixture journals = new JournalFixture().firstTerm().pause(600_000);
@@ -245,16 +244,6 @@ class OutageTest {
                 .singleElement()
                 .asString()
                 .startsWith("12 s | n2 was paused; n3 was paused");
-    }
-
-    @Test
-    void lengthIsUnknownIfAnOlderLeaderMayHavePaused() {
-        journals.silence("n3", 1, "n1", 1000).pause(12_000);
-        stepsDown();
-        elect("n3", "n1");
-
-        assertThat(stories(journals.all()))
-                .containsExactly("unknown | n1 did not answer | n1 answered again; n3 was elected");
     }
 
     @Test

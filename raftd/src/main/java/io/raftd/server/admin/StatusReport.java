@@ -5,7 +5,6 @@ import io.raftd.capacity.clients.ClientTable;
 import io.raftd.capacity.clients.Pools;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
-import io.raftd.names.TransferResult;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
@@ -390,8 +389,6 @@ public final class StatusReport {
                     .setSnapshotWorkDelaysNoPeer(!snapshots.holdsUpPeers());
         }
         NodeStatus.TransferReport report = snapshots.report();
-        boolean installed = report != null && report.result() == TransferResult.INSTALLED;
-        status.setInstalledIndex(report != null && installed ? report.index() : 0);
         if (report != null) {
             status.setTransferReport(report(report));
         }
