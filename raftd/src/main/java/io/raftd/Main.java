@@ -167,14 +167,14 @@ public final class Main {
     private static Advice explain(Throwable e, ExitCode code, Path data) {
         if (code == ExitCode.FAILED) {
             return Advice.of("stopped by an internal error", "report it with this stack trace");
-        } else if (e instanceof StorageFailure failure) {
-            return ExitException.of(failure, data).advice();
-        } else if (e instanceof ExitException exit) {
-            return exit.advice();
-        } else if (e instanceof StateTooLarge tooLarge) {
-            return tooLarge.advice();
         }
-        return Advice.of("out of memory: " + e.getMessage(), "raise -Xmx in RAFTD_JAVA_OPTS");
+        return switch (e) {
+            case StorageFailure failure -> ExitException.of(failure, data).advice();
+            case ExitException exit -> exit.advice();
+            case StateTooLarge tooLarge -> tooLarge.advice();
+            default ->
+                Advice.of("out of memory: " + e.getMessage(), "raise -Xmx in RAFTD_JAVA_OPTS");
+        };
     }
 
     private static String version() {

@@ -115,6 +115,6 @@ public record ClientOptions(
      */
     static int timeoutAtNode(long left) {
         long ms = TimeUnit.NANOSECONDS.toMillis(left);
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, ms - ms / 10));
+        return Math.clamp(ms - ms / 10, 1, Integer.MAX_VALUE);
     }
 }

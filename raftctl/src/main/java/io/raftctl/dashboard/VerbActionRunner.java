@@ -239,36 +239,45 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     /** Returns the raftctl arguments for an action. */
     static List<String> words(Action action, boolean planned) {
-        if (action instanceof Action.Report report) {
-            return Stream.concat(
-                            words(report).stream(), Stream.of("-o", "table", "--color", "never"))
-                    .toList();
-        }
         List<String> words = new ArrayList<>();
         List<String> names = new ArrayList<>();
-        if (action instanceof Action.TransferLeadership transfer) {
-            words.addAll(List.of("leader", "transfer"));
-            if (transfer.target() != null) {
-                names.add(transfer.target());
+        switch (action) {
+            case Action.TransferLeadership transfer -> {
+                words.addAll(List.of("leader", "transfer"));
+                if (transfer.target() != null) {
+                    names.add(transfer.target());
+                }
             }
-        } else if (action instanceof Action.TakeSnapshot take) {
-            words.addAll(List.of("snapshot", "take"));
-            words.addAll(take.node() == null ? List.of("--all") : List.of("--node", take.node()));
-        } else if (action instanceof Action.InstallSnapshot install) {
-            words.addAll(List.of("snapshot", "install", "--force"));
-            names.add(install.node());
-        } else if (action instanceof Action.Add add) {
-            words.addAll(List.of("member", "add"));
-            names.addAll(List.of(add.id(), add.address()));
-            if (add.learner()) {
-                words.add("--learner");
+            case Action.TakeSnapshot take -> {
+                words.addAll(List.of("snapshot", "take"));
+                words.addAll(
+                        take.node() == null ? List.of("--all") : List.of("--node", take.node()));
             }
-        } else if (action instanceof Action.Replace replace) {
-            words.addAll(List.of("member", "replace"));
-            names.addAll(List.of(replace.old(), replace.id(), replace.address()));
-        } else if (action instanceof Action.Remove remove) {
-            words.addAll(List.of("member", "remove"));
-            names.add(remove.id());
+            case Action.InstallSnapshot install -> {
+                words.addAll(List.of("snapshot", "install", "--force"));
+                names.add(install.node());
+            }
+            case Action.Add add -> {
+                words.addAll(List.of("member", "add"));
+                names.addAll(List.of(add.id(), add.address()));
+                if (add.learner()) {
+                    words.add("--learner");
+                }
+            }
+            case Action.Replace replace -> {
+                words.addAll(List.of("member", "replace"));
+                names.addAll(List.of(replace.old(), replace.id(), replace.address()));
+            }
+            case Action.Remove remove -> {
+                words.addAll(List.of("member", "remove"));
+                names.add(remove.id());
+            }
+            case Action.Report report -> {
+                return Stream.concat(
+                                words(report).stream(),
+                                Stream.of("-o", "table", "--color", "never"))
+                        .toList();
+            }
         }
         words.addAll(List.of("-o", "table", "--color", "never"));
         // An install asks only if it doubts the leader's data, and the dialog must not answer that.

@@ -62,21 +62,18 @@ final class BundleJson {
     private static void write(Json json, Message message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             String name = field.getJsonName();
-            Object value = message.getField(field);
+
             if (field.hasPresence() && !message.hasField(field)) {
                 json.nothing(name);
-            } else if (value instanceof List<?> items) {
-                writeList(json, field, items);
-            } else if (value instanceof Message inner) {
-                json.object(name, () -> write(json, inner));
-            } else if (value instanceof Boolean flag) {
-                json.put(name, flag);
-            } else if (value instanceof Double number) {
-                json.put(name, number);
-            } else if (value instanceof Number number) {
-                json.put(name, number.longValue());
-            } else {
-                json.put(name, text(name, value));
+                continue;
+            }
+            switch (message.getField(field)) {
+                case List<?> items -> writeList(json, field, items);
+                case Message inner -> json.object(name, () -> write(json, inner));
+                case Boolean flag -> json.put(name, flag);
+                case Double number -> json.put(name, number);
+                case Number number -> json.put(name, number.longValue());
+                case Object value -> json.put(name, text(name, value));
             }
         }
     }

@@ -50,16 +50,14 @@ public final class EventDecoder {
 
     private static JournalEvent.Field field(String name, @Nullable Object value) {
         JournalEvent.Field.Builder field = JournalEvent.Field.newBuilder().setName(name);
-        if (value instanceof Long number) {
-            field.setNumber(number);
-        } else if (value instanceof Boolean flag) {
-            field.setFlag(flag);
-        } else if (value instanceof List<?> texts) {
-            JournalEvent.Texts.Builder all = JournalEvent.Texts.newBuilder();
-            texts.forEach(text -> all.addText(String.valueOf(text)));
-            field.setTexts(all);
-        } else if (value != null) {
-            field.setText(value.toString());
+        switch (value) {
+            case null -> {}
+            case Long number -> field.setNumber(number);
+            case Boolean flag -> field.setFlag(flag);
+            case List<?> texts ->
+                field.setTexts(JournalEvent.Texts.newBuilder()
+                        .addAllText(texts.stream().map(String::valueOf).toList()));
+            default -> field.setText(value.toString());
         }
         return field.build();
     }

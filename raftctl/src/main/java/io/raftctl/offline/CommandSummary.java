@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */
-final class CommandSummary implements Command.Handler<String> {
+final class CommandSummary {
     /** Names only a transaction's first operation. Scripts know this text as "summary". */
     static final CommandSummary BRIEF = new CommandSummary(false);
 
@@ -36,37 +36,48 @@ final class CommandSummary implements Command.Handler<String> {
         this.withKeys = withKeys;
     }
 
-    @Override
-    public String put(Put c) {
-        return "put " + text(c.key()) + bytes(c.value());
+    String of(Command command) {
+        return switch (command) {
+            case Put(byte[] key, byte[] value) -> "put " + text(key) + bytes(value);
+            case Delete(byte[] key) -> "del " + text(key);
+            case CompareAndSet(byte[] key, Expect expect, byte[] value) ->
+                "cas " + text(key) + bytes(value) + ", expecting " + expected(expect);
+            case Increment(byte[] key, long by) -> "incr " + text(key) + " by " + by;
+            case Transaction t -> transaction(t);
+            case MvccCommand.Fenced f -> of(f.command()) + ", with lock token " + f.token();
+            case MvccCommand.Confined c ->
+                of(c.command())
+                        + (c.user().isEmpty() ? ", for the prefix " + text(c.prefix()) : "");
+            case MvccCommand.Grant g -> "grant a lease for " + Phrases.duration(g.ttlMs());
+            case MvccCommand.Renew(var ids) -> "renew " + Phrases.count(ids.size(), "lease");
+            case MvccCommand.Revoke r ->
+                "revoke lease " + Long.toHexString(r.id())
+                        + (r.isIfEmpty() ? " if it has no keys" : "");
+            case MvccCommand.Expire() -> "expire overdue leases";
+            case MvccCommand.Advance(long revision) -> "raise the revision to " + revision;
+            case MvccCommand.Compact(long revision) ->
+                "drop the history before revision " + revision;
+            case MvccCommand.LimitHistory(long bytes) ->
+                "limit the history to " + Phrases.size(bytes);
+            case MvccCommand.TrimHistory(long revision) ->
+                "trim the history to revision " + revision;
+            case AccountChange c -> changeAccounts(c);
+            case RestoreStep.Begin b -> begin(b);
+            case RestoreStep.Batch b -> batch(b);
+            case RestoreStep.Commit c -> "restore is committed, id " + c.id();
+            case RestoreStep.Abort a -> "restore is aborted, id " + a.id();
+        };
     }
 
-    @Override
-    public String delete(Delete c) {
-        return "del " + text(c.key());
+    private static String expected(Expect expect) {
+        return switch (expect) {
+            case Expect.Value(byte[] value) -> "a value" + bytes(value);
+            case Expect.Revision(long revision) -> "revision " + revision;
+            case Expect.Absent() -> "absent";
+        };
     }
 
-    @Override
-    public String compareAndSet(CompareAndSet c) {
-        Expect expect = c.expect();
-        String expected;
-        if (expect instanceof Expect.Value e) {
-            expected = "a value" + bytes(e.value());
-        } else if (expect instanceof Expect.Revision e) {
-            expected = "revision " + e.revision();
-        } else {
-            expected = "absent";
-        }
-        return "cas " + text(c.key()) + bytes(c.value()) + ", expecting " + expected;
-    }
-
-    @Override
-    public String increment(Increment c) {
-        return "incr " + text(c.key()) + " by " + c.by();
-    }
-
-    @Override
-    public String transaction(Transaction t) {
+    private String transaction(Transaction t) {
         if (withKeys) {
             return "txn: " + withKeys(t);
         }
@@ -131,16 +142,14 @@ final class CommandSummary implements Command.Handler<String> {
     }
 
     private String operation(TransactionOp op) {
-        if (op instanceof TransactionOp.Put put) {
-            return "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()))
-                    + expiry(put);
-        }
-        if (op instanceof TransactionOp.Delete delete) {
-            return "del " + range(delete.keys());
-        }
-        return op instanceof TransactionOp.Range read
-                ? "get " + range(read.keys())
-                : "a nested txn";
+        return switch (op) {
+            case TransactionOp.Put put ->
+                "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()))
+                        + expiry(put);
+            case TransactionOp.Delete delete -> "del " + range(delete.keys());
+            case TransactionOp.Range read -> "get " + range(read.keys());
+            case Transaction _ -> "a nested txn";
+        };
     }
 
     static String expiry(TransactionOp.Put put) {
@@ -155,25 +164,8 @@ final class CommandSummary implements Command.Handler<String> {
         return text(keys.key()) + (keys.isSingle() ? "" : "...");
     }
 
-    @Override
-    public String fenced(MvccCommand.Fenced f) {
-        return f.command().accept(this) + ", with lock token " + f.token();
-    }
-
-    @Override
-    public String confined(MvccCommand.Confined c) {
-        return c.command().accept(this)
-                + (c.user().isEmpty() ? ", for the prefix " + text(c.prefix()) : "");
-    }
-
-    @Override
-    public String advance(MvccCommand.Advance a) {
-        return "raise the revision to " + a.revision();
-    }
-
     /** Leaves out the hash of a password, and the key that signs tokens. */
-    @Override
-    public String changeAccounts(AccountChange c) {
+    private static String changeAccounts(AccountChange c) {
         String keys = range(c.permission().keys());
         return switch (c.action()) {
             case ENABLE -> "auth enable";
@@ -192,64 +184,16 @@ final class CommandSummary implements Command.Handler<String> {
         };
     }
 
-    @Override
-    public String grant(MvccCommand.Grant g) {
-        return "grant a lease for " + Phrases.duration(g.ttlMs());
-    }
-
-    @Override
-    public String renew(MvccCommand.Renew r) {
-        return "renew " + Phrases.count(r.ids().size(), "lease");
-    }
-
-    @Override
-    public String revoke(MvccCommand.Revoke r) {
-        return "revoke lease " + Long.toHexString(r.id())
-                + (r.isIfEmpty() ? " if it has no keys" : "");
-    }
-
-    @Override
-    public String expire() {
-        return "expire overdue leases";
-    }
-
-    @Override
-    public String compact(MvccCommand.Compact c) {
-        return "drop the history before revision " + c.revision();
-    }
-
-    @Override
-    public String limitHistory(MvccCommand.LimitHistory l) {
-        return "limit the history to " + Phrases.size(l.bytes());
-    }
-
-    @Override
-    public String trimHistory(MvccCommand.TrimHistory t) {
-        return "trim the history to revision " + t.revision();
-    }
-
-    @Override
-    public String begin(RestoreStep.Begin b) {
+    private static String begin(RestoreStep.Begin b) {
         return (b.isImport() ? "import of revision " + b.revision() : "restore") + " begins: "
                 + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id " + b.id();
     }
 
-    @Override
-    public String batch(RestoreStep.Batch b) {
+    private static String batch(RestoreStep.Batch b) {
         return (b.isImport() ? "import" : "restore") + ", batch " + b.number() + ": "
                 + (b.leases().isEmpty() ? "" : Phrases.count(b.leases().size(), "lease") + ", ")
                 + Phrases.count(b.pairs().size(), "key")
                 + (b.pairs().isEmpty() ? "" : ", from " + text(b.pairs().get(0).key()));
-    }
-
-    @Override
-    public String commit(RestoreStep.Commit c) {
-        return "restore is committed, id " + c.id();
-    }
-
-    @Override
-    public String abort(RestoreStep.Abort a) {
-        return "restore is aborted, id " + a.id();
     }
 
     private static String text(byte[] key) {

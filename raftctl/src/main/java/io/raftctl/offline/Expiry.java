@@ -28,7 +28,6 @@ public final class Expiry {
     /** Returns the write of a key that expires at this time, in milliseconds since 1970. */
     public static Txn.Put until(long deadlineMs, Txn.Put.Builder put) {
         long leftMs = deadlineMs - System.currentTimeMillis();
-        return put.setTtlMs(Math.max(1, Math.min(leftMs, MvccCommand.MAX_TTL_MS)))
-                .build();
+        return put.setTtlMs(Math.clamp(leftMs, 1, MvccCommand.MAX_TTL_MS)).build();
     }
 }

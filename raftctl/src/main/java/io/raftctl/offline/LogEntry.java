@@ -138,8 +138,8 @@ public record LogEntry(
                 p.command() instanceof MvccCommand.TrimHistory t && t.revision() == 0
                         || p.command() instanceof MvccCommand.Expire && p.caller().length > 0;
         return new Content(
-                p.command().accept(CommandSummary.BRIEF),
-                startsHistory ? "start the history" : p.command().accept(CommandSummary.WITH_KEYS),
+                CommandSummary.BRIEF.of(p.command()),
+                startsHistory ? "start the history" : CommandSummary.WITH_KEYS.of(p.command()),
                 new Write(
                         p.caller().length == 0
                                 ? null

@@ -49,13 +49,14 @@ final class WrittenKeys {
     }
 
     private boolean writes(TransactionOp op) {
-        if (op instanceof TransactionOp.Put put) {
-            return keys.contains(put.key());
-        } else if (op instanceof TransactionOp.Delete delete) {
-            return keys.contains(delete.keys().key()) || delete.keys().contains(keys.key());
-        }
-        return op instanceof Transaction nested
-                && Stream.concat(nested.then().stream(), nested.otherwise().stream())
+        return switch (op) {
+            case TransactionOp.Put put -> keys.contains(put.key());
+            case TransactionOp.Delete delete ->
+                keys.contains(delete.keys().key()) || delete.keys().contains(keys.key());
+            case TransactionOp.Range _ -> false;
+            case Transaction nested ->
+                Stream.concat(nested.then().stream(), nested.otherwise().stream())
                         .anyMatch(this::writes);
+        };
     }
 }

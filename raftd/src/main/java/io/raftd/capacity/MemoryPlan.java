@@ -201,7 +201,7 @@ public record MemoryPlan(long heap, long stored) {
      * always enough for one request of the largest allowed size.
      */
     public long clientFrames() {
-        return Math.max(8 * MIB, Math.min(64 * MIB, heap / 8));
+        return Math.clamp(heap / 8, 8 * MIB, 64 * MIB);
     }
 
     /**
@@ -209,7 +209,7 @@ public record MemoryPlan(long heap, long stored) {
      * always enough for one message of the largest allowed size.
      */
     public long peerFrames() {
-        return Math.max(17 * MIB, Math.min(256 * MIB, heap / 4));
+        return Math.clamp(heap / 4, 17 * MIB, 256 * MIB);
     }
 
     /**

@@ -94,17 +94,19 @@ final class EtcdRead implements Job {
 
     void send(RpcResponse response) {
         answer = null;
-        if (response instanceof LargeMessage large) {
-            call.rpc().send(large, () -> {
+        switch (response) {
+            case LargeMessage large ->
+                call.rpc().send(large, () -> {
+                    close();
+                    call.rpc().close(RpcStatus.OK);
+                });
+            case Small(var message) -> {
                 close();
-                call.rpc().close(RpcStatus.OK);
-            });
-        } else if (response instanceof Small small) {
-            close();
-            if (consumer == null) {
-                call.reply(small.message());
-            } else {
-                consumer.accept(small.message());
+                if (consumer == null) {
+                    call.reply(message);
+                } else {
+                    consumer.accept(message);
+                }
             }
         }
     }

@@ -31,8 +31,8 @@ public record OpenFiles(int clients, int unidentified) {
     /** Returns the limits for a process that may open {@code limit} files. */
     static OpenFiles of(int limit) {
         int connections = limit - Math.min(RESERVED, limit / 3 * 2);
-        int unidentified = Math.min(Listener.MAX_UNIDENTIFIED, Math.max(1, connections / 3));
-        int clients = Math.min(MemoryPlan.MAX_CLIENTS, Math.max(1, connections - unidentified));
+        int unidentified = Math.clamp(connections / 3, 1, Listener.MAX_UNIDENTIFIED);
+        int clients = Math.clamp(connections - unidentified, 1, MemoryPlan.MAX_CLIENTS);
         return new OpenFiles(clients, unidentified);
     }
 

@@ -439,7 +439,7 @@ public final class KeyValueStore implements StateMachine {
         Proposal proposal = CommandCodec.decode(command, 0, command.length);
         return proposal.hasSession() && sessions.has(proposal.stamp())
                 ? 0
-                : proposal.command().accept(new StateGrowth(keys));
+                : new StateGrowth(keys).of(proposal.command());
     }
 
     /**

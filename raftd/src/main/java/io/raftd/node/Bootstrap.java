@@ -117,34 +117,30 @@ final class Bootstrap {
     }
 
     void receive(BootstrapMessage m) {
-        if (m instanceof Bootstrapped b) {
-            if (lists(b.genesis(), self)) {
-                target = new Target(b.cluster(), b.genesis());
-            }
-        } else if (m instanceof Admitted a) {
-            if (a.admitted().equals(self)) {
-                target = new Target(a.cluster(), null);
-            }
-        } else if (m instanceof Application a && a.cluster() != null) {
-            onExistingCluster(a, a.cluster());
-        } else if (m instanceof Referral r) {
-            onExistingCluster(r, r.cluster());
-        } else if (m instanceof Greeting g) {
-            if (g.cluster() != null) {
-                onExistingCluster(g, g.cluster());
-            } else if (sawExistingCluster) {
-                return;
-            } else if (!isOwnList(g.bootstrap())) {
-                hint = Advice.of(
-                        g.from().node() + " at " + g.address()
-                                + " was started with another --bootstrap list: "
-                                + String.join(",", g.bootstrap()),
-                        "start all nodes with the same list");
-            } else if (isListed(new Listed(g.from().node(), g.address()))) {
-                if (heard.put(g.from().node(), g) == null) {
-                    hint = waitingHint();
-                    hasNews = true;
-                }
+        switch (m) {
+            case Bootstrapped b
+            when lists(b.genesis(), self) -> target = new Target(b.cluster(), b.genesis());
+            case Admitted a
+            when a.admitted().equals(self) -> target = new Target(a.cluster(), null);
+            case Application a when a.cluster() != null -> onExistingCluster(a, a.cluster());
+            case Referral r -> onExistingCluster(r, r.cluster());
+            case Greeting g when g.cluster() != null -> onExistingCluster(g, g.cluster());
+            case Greeting g when !sawExistingCluster -> onGreeting(g);
+            default -> {}
+        }
+    }
+
+    private void onGreeting(Greeting g) {
+        if (!isOwnList(g.bootstrap())) {
+            hint = Advice.of(
+                    g.from().node() + " at " + g.address()
+                            + " was started with another --bootstrap list: "
+                            + String.join(",", g.bootstrap()),
+                    "start all nodes with the same list");
+        } else if (isListed(new Listed(g.from().node(), g.address()))) {
+            if (heard.put(g.from().node(), g) == null) {
+                hint = waitingHint();
+                hasNews = true;
             }
         }
     }

@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.node.port.Input;
-import io.raftd.node.port.InputHandler;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -16,7 +15,7 @@ import io.raftd.raft.model.Message.AppendEntries;
 import java.util.function.LongSupplier;
 
 /** Passes each input of a member to the part of the node that deals with it. */
-final class InputRouter implements InputHandler {
+final class InputRouter {
     private final Cluster cluster;
     private final Ports ports;
     private final DiskQueue disk;
@@ -33,39 +32,41 @@ final class InputRouter implements InputHandler {
         this.clock = clock;
     }
 
-    @Override
-    public void on(Input.Received input) {
-        commitLag.received(input.message());
-        cluster.raft.step(fitToDisk(input.message()));
+    void route(Input.ForMember input) {
+        switch (input) {
+            case Input.Received(Message message) -> {
+                commitLag.received(message);
+                cluster.raft.step(fitToDisk(message));
+            }
+            case Input.Receiving(var from) -> cluster.raft.receiving(from);
+            case Input.Propose propose -> cluster.requests.add(propose);
+            case Input.Read read -> cluster.requests.add(read);
+            case Input.TransferLeadership transfer -> cluster.requests.add(transfer);
+            case Input.ChangeMembers change -> cluster.requests.add(change);
+            case Input.ReadLog read -> readLog(read);
+            // A start also reads the compacted entries that share a file with the first one.
+            case Input.VerifyLog log ->
+                verify(log, log.from() <= cluster.raft.firstIndex() ? 0 : log.from());
+            case Input.TakeSnapshot take -> takeSnapshot(take);
+            case Input.ReadSnapshot read -> {
+                if (!cluster.memoryBackup.read(read)) {
+                    cluster.snapshots.read(read, clock.getAsLong());
+                }
+            }
+            case Input.SendSnapshot send -> cluster.installs.send(send);
+            case Input.ForceSnapshot force -> cluster.installs.force(force);
+            case Input.Gone(var replica) -> cluster.raft.gone(replica);
+            case Input.Met(var replica, var capabilities) ->
+                cluster.capabilities.met(replica, capabilities);
+            case Input.Reported(var replica, var health) -> {
+                cluster.health.reported(replica, health);
+                cluster.autopilot.reported(replica, health.connections());
+            }
+            case Input.Removed _ -> cluster.mustRetire = true;
+        }
     }
 
-    @Override
-    public void on(Input.Receiving input) {
-        cluster.raft.receiving(input.from());
-    }
-
-    @Override
-    public void on(Input.Propose input) {
-        cluster.requests.add(input);
-    }
-
-    @Override
-    public void on(Input.Read input) {
-        cluster.requests.add(input);
-    }
-
-    @Override
-    public void on(Input.TransferLeadership input) {
-        cluster.requests.add(input);
-    }
-
-    @Override
-    public void on(Input.ChangeMembers input) {
-        cluster.requests.add(input);
-    }
-
-    @Override
-    public void on(Input.ReadLog input) {
+    private void readLog(Input.ReadLog input) {
         if (isInLog(input.from(), input.reply())) {
             disk.inspect(
                     input.from(),
@@ -73,12 +74,6 @@ final class InputRouter implements InputHandler {
                     input.reply()::done,
                     () -> refuseLost(input.reply()));
         }
-    }
-
-    @Override
-    public void on(Input.VerifyLog input) {
-        // A start also reads the compacted entries that share a file with the first one.
-        verify(input, input.from() <= cluster.raft.firstIndex() ? 0 : input.from());
     }
 
     private void verify(Input.VerifyLog request, long from) {
@@ -98,52 +93,13 @@ final class InputRouter implements InputHandler {
         }
     }
 
-    @Override
-    public void on(Input.TakeSnapshot input) {
+    private void takeSnapshot(Input.TakeSnapshot input) {
         if (cluster.repair.status().isBeyondRepair()) {
             cluster.memoryBackup.take(input, clock.getAsLong());
         } else {
             cluster.memoryBackup.supersede();
             cluster.snapshots.take(input);
         }
-    }
-
-    @Override
-    public void on(Input.ReadSnapshot input) {
-        if (!cluster.memoryBackup.read(input)) {
-            cluster.snapshots.read(input, clock.getAsLong());
-        }
-    }
-
-    @Override
-    public void on(Input.SendSnapshot input) {
-        cluster.installs.send(input);
-    }
-
-    @Override
-    public void on(Input.ForceSnapshot input) {
-        cluster.installs.force(input);
-    }
-
-    @Override
-    public void on(Input.Gone input) {
-        cluster.raft.gone(input.replica());
-    }
-
-    @Override
-    public void on(Input.Met input) {
-        cluster.capabilities.met(input.replica(), input.capabilities());
-    }
-
-    @Override
-    public void on(Input.Reported input) {
-        cluster.health.reported(input.replica(), input.health());
-        cluster.autopilot.reported(input.replica(), input.health().connections());
-    }
-
-    @Override
-    public void on(Input.Removed input) {
-        cluster.mustRetire = true;
     }
 
     /**

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *       not lower the number of failures that they survive. {@code --force} skips this rule.
  * </ul>
  */
-final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan> {
+final class MembershipPlanner {
 
     /** The maximum number of members that a configuration can hold. */
     static final int MAX_MEMBERS = 255;
@@ -83,11 +83,28 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             throw new IllegalArgumentException(
                     "cannot plan a membership change while the configuration is joint");
         }
-        return change.accept(new MembershipPlanner(view, force));
+        return new MembershipPlanner(view, force).plan(change);
     }
 
-    @Override
-    public MembershipPlan addLearner(AddLearner change) {
+    private MembershipPlan plan(MembershipChange change) {
+        ReadLease lease = view.configuration().lease();
+        return switch (change) {
+            case AddLearner add -> addLearner(add);
+            case Admit admit -> admit(admit);
+            case CountRepair(var repairs) -> next(current.with(repairs), lease, "this");
+            case Promote promote -> promote(promote);
+            case Demote demote -> demote(demote);
+            case Remove remove -> remove(remove);
+            case Replace replace -> replace(replace);
+            case Update update -> update(update);
+            case Reconfigure reconfigure -> reconfigure(reconfigure);
+            case SetLease(var wanted) ->
+                Objects.equals(wanted, lease) ? new Unchanged() : next(current, wanted, "this");
+            case RaiseLevel raise -> raiseLevel(raise);
+        };
+    }
+
+    private MembershipPlan addLearner(AddLearner change) {
         Member added = change.member();
         Member present = view.configuration().member(added.replica());
         if (present != null) {
@@ -113,8 +130,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : next(current.voters(), plus(current.learners(), added), "adding " + show(added));
     }
 
-    @Override
-    public MembershipPlan admit(Admit change) {
+    private MembershipPlan admit(Admit change) {
         Configuration c = view.configuration();
         Group left = change.superseded() == null
                 ? current
@@ -129,11 +145,6 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         Group group =
                 next.group().withStaging(change.learner().member().replica(), change.staging());
         return next.of(change.repairs() == null ? group : group.with(change.repairs()));
-    }
-
-    @Override
-    public MembershipPlan countRepair(CountRepair change) {
-        return next(current.with(change.repairs()), view.configuration().lease(), "this");
     }
 
     /** An operator who asks for a learner overrules the autopilot, which would promote it. */
@@ -220,8 +231,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                                         change.member().address()));
     }
 
-    @Override
-    public MembershipPlan promote(Promote change) {
+    private MembershipPlan promote(Promote change) {
         List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return unknown(change.name());
@@ -265,8 +275,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return show(m) + " " + view.fitness(m).phrase;
     }
 
-    @Override
-    public MembershipPlan demote(Demote change) {
+    private MembershipPlan demote(Demote change) {
         List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return unknown(change.name());
@@ -286,8 +295,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                         "demoting " + show(m));
     }
 
-    @Override
-    public MembershipPlan remove(Remove change) {
+    private MembershipPlan remove(Remove change) {
         List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return wasRemoved(change.name()) ? new Unchanged() : unknown(change.name());
@@ -315,8 +323,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 ADD_MEMBER);
     }
 
-    @Override
-    public MembershipPlan replace(Replace change) {
+    private MembershipPlan replace(Replace change) {
         List<Member> successors = membersNamed(change.successor());
         if (successors.isEmpty()) {
             boolean oldIsUnknown =
@@ -364,8 +371,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                         "replacing " + show(old) + " with " + show(successor));
     }
 
-    @Override
-    public MembershipPlan update(Update change) {
+    private MembershipPlan update(Update change) {
         List<Member> found = membersNamed(change.name());
         if (found.isEmpty()) {
             return unknown(change.name());
@@ -391,8 +397,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 "moving " + show(m));
     }
 
-    @Override
-    public MembershipPlan reconfigure(Reconfigure change) {
+    private MembershipPlan reconfigure(Reconfigure change) {
         Refusal refusal = checkVoterList(change.voters());
         if (refusal != null) {
             return new Refused(refusal);
@@ -422,15 +427,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return refusal != null ? new Refused(refusal, true) : next(voters, List.of(), "this");
     }
 
-    @Override
-    public MembershipPlan setLease(SetLease change) {
-        return Objects.equals(change.lease(), view.configuration().lease())
-                ? new Unchanged()
-                : next(current, change.lease(), "this");
-    }
-
-    @Override
-    public MembershipPlan raiseLevel(RaiseLevel change) {
+    private MembershipPlan raiseLevel(RaiseLevel change) {
         if (change.level() <= featureLevel) {
             return new Unchanged();
         }

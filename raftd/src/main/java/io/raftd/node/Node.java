@@ -351,17 +351,19 @@ public final class Node {
         if (cluster != null && cluster.repair.turnsAway(input)) {
             return;
         }
-        if (input instanceof Input.Completed completed) {
-            boolean busy = disk.isBusy();
-            completed.effect().run();
-            diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
-        } else if (input instanceof Input.ReceivedBootstrap received) {
-            receive(received.message());
-        } else if (router != null && input instanceof Input.ForMember forMember) {
-            forMember.deliverTo(router);
-        } else if (input instanceof Input.Request request) {
-            Advice why = joining.hint().within(self.node() + " has no cluster");
-            request.reply().refused(new Refusal(Reason.NO_LEADER, why));
+        switch (input) {
+            case Input.Completed(Runnable effect) -> {
+                boolean busy = disk.isBusy();
+                effect.run();
+                diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
+            }
+            case Input.ReceivedBootstrap(BootstrapMessage message) -> receive(message);
+            case Input.ForMember forMember when router != null -> router.route(forMember);
+            case Input.Request request -> {
+                Advice why = joining.hint().within(self.node() + " has no cluster");
+                request.reply().refused(new Refusal(Reason.NO_LEADER, why));
+            }
+            case Input.ForMember _ -> {}
         }
     }
 

@@ -20,7 +20,7 @@ final class RepairAttempts {
     void made(long now) {
         lastAt = now;
         if (++attempts >= AT_ONCE) {
-            pause = Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * pause));
+            pause = Math.clamp(2 * pause, FIRST_PAUSE, LONGEST_PAUSE);
         }
     }
 

@@ -12,33 +12,52 @@ import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Ready.ReadGrant;
 
 /**
- * Routes each incoming Raft message to the handler for the replica's current role. Each method
- * returns false if the message was ignored or rejected.
+ * Routes each incoming Raft message to the handler for the replica's current role.
  *
  * <p>If a message has a higher term, {@link Raft#step} adopts that term before calling this class.
  * The only exceptions are requests for votes and pre-votes. When such a request reaches this class,
  * its term may still be higher than the replica's term.
  */
-final class MessageDispatcher implements Message.Handler<Boolean> {
+final class MessageDispatcher {
     private final Raft raft;
 
     MessageDispatcher(Raft raft) {
         this.raft = raft;
     }
 
-    @Override
-    public Boolean preVote(PreVote m) {
-        raft.election().answer(m);
-        return true;
+    /** Returns false if the message was ignored or rejected. */
+    boolean dispatch(Message message) {
+        return switch (message) {
+            case AppendEntries m -> raft.replication().receive(m);
+            case AppendReply m ->
+                raft.role() instanceof Leader l && m.term() == raft.term() && l.matched(m);
+            case Message.AppendRejected m ->
+                raft.role() instanceof Leader l && m.term() == raft.term() && l.rejected(m);
+            case Message.ReadIndexRequest m -> readIndexRequest(m);
+            case Message.ReadIndexReply m -> readIndexReply(m);
+            case PreVote m -> {
+                raft.election().answer(m);
+                yield true;
+            }
+            case Message.PreVoteReply m ->
+                raft.role() instanceof PreCandidate c && raft.election().count(c.tally(), m);
+            case RequestVote m -> requestVote(m);
+            case Message.VoteReply m ->
+                raft.role() instanceof Candidate c && raft.election().count(c.tally(), m);
+            case Message.TimeoutNow m -> timeoutNow(m);
+            case Message.InstallSnapshot m -> raft.replication().receive(m);
+            case Message.InstallReply m ->
+                raft.role() instanceof Leader l
+                        && m.term() == raft.term()
+                        && l.transfers().installing(m);
+            case Message.LogLost m ->
+                raft.role() instanceof Leader l && m.term() == raft.term() && l.logLost(m);
+            case Message.LogEnd m ->
+                raft.role() instanceof Follower f && raft.rebuilding().receive(f, m);
+        };
     }
 
-    @Override
-    public Boolean preVoteReply(Message.PreVoteReply m) {
-        return raft.role() instanceof PreCandidate c && raft.election().count(c.tally(), m);
-    }
-
-    @Override
-    public Boolean requestVote(RequestVote m) {
+    private boolean requestVote(RequestVote m) {
         if (m.term() > raft.term() && raft.isMember(m.from())) {
             raft.priorities().campaigns(m.from(), m.term(), m.cause());
         }
@@ -46,40 +65,7 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
         return true;
     }
 
-    @Override
-    public Boolean voteReply(Message.VoteReply m) {
-        return raft.role() instanceof Candidate c && raft.election().count(c.tally(), m);
-    }
-
-    @Override
-    public Boolean appendEntries(AppendEntries m) {
-        return raft.replication().receive(m);
-    }
-
-    @Override
-    public Boolean appendReply(AppendReply m) {
-        return raft.role() instanceof Leader l && m.term() == raft.term() && l.matched(m);
-    }
-
-    @Override
-    public Boolean appendRejected(Message.AppendRejected m) {
-        return raft.role() instanceof Leader l && m.term() == raft.term() && l.rejected(m);
-    }
-
-    @Override
-    public Boolean installSnapshot(Message.InstallSnapshot m) {
-        return raft.replication().receive(m);
-    }
-
-    @Override
-    public Boolean installReply(Message.InstallReply m) {
-        return raft.role() instanceof Leader l
-                && m.term() == raft.term()
-                && l.transfers().installing(m);
-    }
-
-    @Override
-    public Boolean timeoutNow(Message.TimeoutNow m) {
+    private boolean timeoutNow(Message.TimeoutNow m) {
         if (m.term() != raft.term()
                 || !(raft.role() instanceof Follower)
                 || !raft.isMember(m.from()) && !m.from().equals(raft.leader())
@@ -93,8 +79,7 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
         return true;
     }
 
-    @Override
-    public Boolean readIndexRequest(Message.ReadIndexRequest m) {
+    private boolean readIndexRequest(Message.ReadIndexRequest m) {
         Reader reader = new Reader(m.from(), m.context());
         if (raft.role() instanceof Leader l && m.term() == raft.term()) {
             l.read(reader);
@@ -104,8 +89,7 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
         return true;
     }
 
-    @Override
-    public Boolean readIndexReply(Message.ReadIndexReply m) {
+    private boolean readIndexReply(Message.ReadIndexReply m) {
         if (!(raft.role() instanceof Follower f)
                 || m.term() != raft.term()
                 || !m.from().equals(f.leader())
@@ -117,15 +101,5 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
         }
         f.settled(m.context()).forEach(read -> raft.outbox().grant(new ReadGrant(read, m.index())));
         return true;
-    }
-
-    @Override
-    public Boolean logLost(Message.LogLost m) {
-        return raft.role() instanceof Leader l && m.term() == raft.term() && l.logLost(m);
-    }
-
-    @Override
-    public Boolean logEnd(Message.LogEnd m) {
-        return raft.role() instanceof Follower f && raft.rebuilding().receive(f, m);
     }
 }

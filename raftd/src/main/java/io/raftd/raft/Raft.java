@@ -170,7 +170,7 @@ public final class Raft {
             }
             adopt(m.term(), m.from(), " is in a newer term");
         }
-        return m.accept(dispatcher);
+        return dispatcher.dispatch(m);
     }
 
     /** Returns whether this replica is the leader and is not transferring leadership. */
@@ -219,12 +219,10 @@ public final class Raft {
 
     /** Requests a linearizable read with the given id. {@link Ready#reads} has the result. */
     public void readIndex(long read) {
-        if (role instanceof Leader l) {
-            l.read(new Reader(null, read));
-        } else if (role instanceof Follower f && f.leader() != null) {
-            f.forward(nextContext++, read);
-        } else {
-            outbox.grant(new ReadGrant(read, null));
+        switch (role) {
+            case Leader l -> l.read(new Reader(null, read));
+            case Follower f when f.leader() != null -> f.forward(nextContext++, read);
+            default -> outbox.grant(new ReadGrant(read, null));
         }
     }
 
@@ -259,12 +257,11 @@ public final class Raft {
         log.persisted(write);
         outbox.persisted(write, term, now);
         rebuilding.persisted();
-        if (role instanceof Leader l) {
-            l.advanceCommit();
-        } else if (role instanceof Candidate c && outbox.isHardStateDurable()) {
-            election.countOwnVote(c);
-        } else if (role instanceof Follower f && f.verified > 0) {
-            f.owesReply = true;
+        switch (role) {
+            case Leader l -> l.advanceCommit();
+            case Candidate c when outbox.isHardStateDurable() -> election.countOwnVote(c);
+            case Follower f when f.verified > 0 -> f.owesReply = true;
+            default -> {}
         }
     }
 

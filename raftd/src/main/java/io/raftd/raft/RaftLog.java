@@ -253,7 +253,7 @@ final class RaftLog {
             terms.clear();
         }
         firstIndex = first;
-        int drop = (int) Math.max(0, Math.min(first - tailFirst, tail.size()));
+        int drop = Math.clamp(first - tailFirst, 0, tail.size());
         for (Entry e : tail.subList(0, drop)) {
             tailBytes -= e.length();
         }

@@ -66,7 +66,7 @@ public record Settings(
      * election timeout, but from two to five seconds.
      */
     public long patience() {
-        return Math.max(2_000_000_000L, Math.min(5_000_000_000L, electionTimeout));
+        return Math.clamp(electionTimeout, 2_000_000_000L, 5_000_000_000L);
     }
 
     /** Returns settings with the given times and the default size limits. */

@@ -29,25 +29,30 @@ final class AutopilotCodec {
 
     static Birth encode(BootstrapMessage.OfAutopilot message) {
         Birth.Builder wire = Birth.newBuilder();
-        if (message instanceof BootstrapMessage.Application a) {
-            wire.getApplicationBuilder()
-                    .setCluster(a.cluster() == null ? ByteString.EMPTY : Uuids.bytes(a.cluster()))
-                    .setCondition(Application.Condition.valueOf(a.condition().name()))
-                    .setFeatureLevel(a.capabilities().featureLevel())
-                    .setMaxStateBytes(a.capabilities().maxStateBytes())
-                    .addAllHeard(a.heard().stream().map(ReplicaIdCodec::wire).toList());
-        } else if (message instanceof BootstrapMessage.Referral r) {
-            String problem = r.status().problem();
-            Advice status =
-                    r.status().about(problem.substring(0, Math.min(MAX_PROBLEM, problem.length())));
-            wire.getReferralBuilder()
-                    .setCluster(Uuids.bytes(r.cluster()))
-                    .setTo(ReplicaIdCodec.wire(r.to()))
-                    .setLeads(r.leads())
-                    .addAllAddresses(r.addresses())
-                    .setStatus(status.toString())
-                    .setAdvice(WireAdvice.encode(status).toByteString())
-                    .setRebuild(r.rebuild());
+        switch (message) {
+            case BootstrapMessage.Application a ->
+                wire.getApplicationBuilder()
+                        .setCluster(
+                                a.cluster() == null ? ByteString.EMPTY : Uuids.bytes(a.cluster()))
+                        .setCondition(
+                                Application.Condition.valueOf(a.condition().name()))
+                        .setFeatureLevel(a.capabilities().featureLevel())
+                        .setMaxStateBytes(a.capabilities().maxStateBytes())
+                        .addAllHeard(
+                                a.heard().stream().map(ReplicaIdCodec::wire).toList());
+            case BootstrapMessage.Referral r -> {
+                String problem = r.status().problem();
+                Advice status = r.status()
+                        .about(problem.substring(0, Math.min(MAX_PROBLEM, problem.length())));
+                wire.getReferralBuilder()
+                        .setCluster(Uuids.bytes(r.cluster()))
+                        .setTo(ReplicaIdCodec.wire(r.to()))
+                        .setLeads(r.leads())
+                        .addAllAddresses(r.addresses())
+                        .setStatus(status.toString())
+                        .setAdvice(WireAdvice.encode(status).toByteString())
+                        .setRebuild(r.rebuild());
+            }
         }
         return wire.build();
     }

@@ -27,26 +27,27 @@ final class BootstrapCodec {
     private BootstrapCodec() {}
 
     static Frame encode(BootstrapMessage message) {
-        if (message instanceof BootstrapMessage.OfAutopilot ofAutopilot) {
-            return frame(AutopilotCodec.encode(ofAutopilot), Frame.EMPTY);
-        }
-        if (message instanceof BootstrapMessage.Bootstrapped bootstrapped) {
-            Entry genesis = bootstrapped.genesis();
-            byte[] body = new byte[genesis.length()];
-            System.arraycopy(genesis.buffer(), genesis.offset(), body, 0, body.length);
-            Born wire = Born.newBuilder()
-                    .setCluster(Uuids.bytes(bootstrapped.cluster()))
-                    .build();
-            return frame(Birth.newBuilder().setBorn(wire).build(), body);
-        }
-        if (message instanceof BootstrapMessage.Admitted admitted) {
-            Admitted wire = Admitted.newBuilder()
-                    .setCluster(Uuids.bytes(admitted.cluster()))
-                    .setAdmitted(ReplicaIdCodec.wire(admitted.admitted()))
-                    .build();
-            return frame(Birth.newBuilder().setAdmitted(wire).build(), Frame.EMPTY);
-        }
-        BootstrapMessage.Greeting greeting = (BootstrapMessage.Greeting) message;
+        return switch (message) {
+            case BootstrapMessage.OfAutopilot m -> frame(AutopilotCodec.encode(m), Frame.EMPTY);
+            case BootstrapMessage.Greeting m ->
+                frame(Birth.newBuilder().setGreeting(toWire(m)).build(), Frame.EMPTY);
+            case BootstrapMessage.Bootstrapped m -> {
+                Entry genesis = m.genesis();
+                byte[] body = new byte[genesis.length()];
+                System.arraycopy(genesis.buffer(), genesis.offset(), body, 0, body.length);
+                Born.Builder wire = Born.newBuilder().setCluster(Uuids.bytes(m.cluster()));
+                yield frame(Birth.newBuilder().setBorn(wire).build(), body);
+            }
+            case BootstrapMessage.Admitted m -> {
+                Admitted.Builder wire = Admitted.newBuilder()
+                        .setCluster(Uuids.bytes(m.cluster()))
+                        .setAdmitted(ReplicaIdCodec.wire(m.admitted()));
+                yield frame(Birth.newBuilder().setAdmitted(wire).build(), Frame.EMPTY);
+            }
+        };
+    }
+
+    private static Greeting.Builder toWire(BootstrapMessage.Greeting greeting) {
         Greeting.Builder wire = Greeting.newBuilder()
                 .addAllBootstrap(greeting.bootstrap())
                 .setMissed(greeting.missed());
@@ -56,7 +57,7 @@ final class BootstrapCodec {
         for (ReplicaId r : greeting.heard()) {
             wire.addHeard(ReplicaIdCodec.wire(r));
         }
-        return frame(Birth.newBuilder().setGreeting(wire).build(), Frame.EMPTY);
+        return wire;
     }
 
     private static Frame frame(Birth header, byte[] body) {

@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * exactly as on disk.
  */
 final class MessageCodec {
-    private static final ToWire TO_WIRE = new ToWire();
-
     private MessageCodec() {}
 
     /** An encoded message. Its body is copied only once, directly into the output buffer. */
@@ -61,7 +59,7 @@ final class MessageCodec {
     }
 
     static Encoded encode(Message message) {
-        byte[] header = message.accept(TO_WIRE).setTerm(message.term()).build().toByteArray();
+        byte[] header = header(message).toByteArray();
         List<Entry> entries =
                 message instanceof Message.AppendEntries append ? append.entries() : List.of();
         byte[] chunk = message instanceof Message.InstallSnapshot m ? m.bytes() : Frame.EMPTY;
@@ -87,6 +85,20 @@ final class MessageCodec {
                 .setAppendReply(timed)
                 .build();
         return new Encoded(wire.toByteArray(), List.of(), Frame.EMPTY, 0);
+    }
+
+    private static AppendEntries.Builder toWire(Message.AppendEntries m) {
+        AppendEntries.Builder append = AppendEntries.newBuilder()
+                .setPrevIndex(m.prevIndex())
+                .setPrevTerm(m.prevTerm())
+                .setCommit(m.commit())
+                .setRound(m.round())
+                .setClusterTimeMs(m.clusterTimeMs())
+                .setAcknowledged(m.acknowledged());
+        if (m.previousCrc() != null && m.entries().isEmpty()) {
+            append.setPrevChecksum(m.previousCrc());
+        }
+        return append;
     }
 
     private static AppendReply.Builder toWire(Message.AppendReply m) {
@@ -162,121 +174,58 @@ final class MessageCodec {
         return value;
     }
 
-    private static final class ToWire implements Message.Handler<PeerMessage.Builder> {
-        @Override
-        public PeerMessage.Builder preVote(Message.PreVote m) {
-            return PeerMessage.newBuilder()
-                    .setPreVote(PreVote.newBuilder()
-                            .setLastIndex(m.lastIndex())
-                            .setLastTerm(m.lastTerm()));
-        }
-
-        @Override
-        public PeerMessage.Builder preVoteReply(Message.PreVoteReply m) {
-            return PeerMessage.newBuilder()
-                    .setPreVoteReply(PreVoteReply.newBuilder()
-                            .setCampaign(m.campaign())
-                            .setReason(m.reason().code()));
-        }
-
-        @Override
-        public PeerMessage.Builder requestVote(Message.RequestVote m) {
-            return PeerMessage.newBuilder()
-                    .setRequestVote(RequestVote.newBuilder()
-                            .setLastIndex(m.lastIndex())
-                            .setLastTerm(m.lastTerm())
-                            .setTransfer(m.transfer())
-                            .setCause(toWire(m.cause())));
-        }
-
-        @Override
-        public PeerMessage.Builder voteReply(Message.VoteReply m) {
-            return PeerMessage.newBuilder()
-                    .setVoteReply(VoteReply.newBuilder().setReason(m.reason().code()));
-        }
-
-        @Override
-        public PeerMessage.Builder appendEntries(Message.AppendEntries m) {
-            AppendEntries.Builder append = AppendEntries.newBuilder()
-                    .setPrevIndex(m.prevIndex())
-                    .setPrevTerm(m.prevTerm())
-                    .setCommit(m.commit())
-                    .setRound(m.round())
-                    .setClusterTimeMs(m.clusterTimeMs())
-                    .setAcknowledged(m.acknowledged());
-            if (m.previousCrc() != null && m.entries().isEmpty()) {
-                append.setPrevChecksum(m.previousCrc());
+    private static PeerMessage header(Message message) {
+        PeerMessage.Builder wire = PeerMessage.newBuilder().setTerm(message.term());
+        PeerMessage.Builder complete = switch (message) {
+            case Message.AppendEntries m -> wire.setAppendEntries(toWire(m));
+            case Message.AppendReply m -> wire.setAppendReply(toWire(m));
+            case Message.AppendRejected m ->
+                wire.setAppendRejected(AppendRejected.newBuilder()
+                        .setPrevIndex(m.prevIndex())
+                        .setHintIndex(m.hintIndex())
+                        .setHintTerm(m.hintTerm())
+                        .setRound(m.round())
+                        .setRebuilding(m.rebuilding()));
+            case Message.ReadIndexRequest m ->
+                wire.setReadIndexRequest(ReadIndexRequest.newBuilder().setContext(m.context()));
+            case Message.ReadIndexReply m -> {
+                ReadIndexReply.Builder reply = ReadIndexReply.newBuilder().setContext(m.context());
+                yield wire.setReadIndexReply(m.index() == null ? reply : reply.setIndex(m.index()));
             }
-            return PeerMessage.newBuilder().setAppendEntries(append);
-        }
-
-        @Override
-        public PeerMessage.Builder appendReply(Message.AppendReply m) {
-            return PeerMessage.newBuilder().setAppendReply(toWire(m));
-        }
-
-        @Override
-        public PeerMessage.Builder appendRejected(Message.AppendRejected m) {
-            return PeerMessage.newBuilder()
-                    .setAppendRejected(AppendRejected.newBuilder()
-                            .setPrevIndex(m.prevIndex())
-                            .setHintIndex(m.hintIndex())
-                            .setHintTerm(m.hintTerm())
-                            .setRound(m.round())
-                            .setRebuilding(m.rebuilding()));
-        }
-
-        @Override
-        public PeerMessage.Builder installSnapshot(Message.InstallSnapshot m) {
-            InstallSnapshot.Builder wire = SnapshotCodec.encode(m.snapshot())
-                    .setOffset(m.offset())
-                    .setSent(m.sent())
-                    .setPriorDigest(m.priorDigest());
-            return PeerMessage.newBuilder().setInstallSnapshot(wire);
-        }
-
-        @Override
-        public PeerMessage.Builder installReply(Message.InstallReply m) {
-            InstallReply.Builder wire = InstallReply.newBuilder()
-                    .setIndex(m.index())
-                    .setSnapshotTerm(m.snapshotTerm())
-                    .setOffset(m.offset())
-                    .setSent(m.sent())
-                    .setComplete(m.complete());
-            return PeerMessage.newBuilder().setInstallReply(wire);
-        }
-
-        @Override
-        public PeerMessage.Builder timeoutNow(Message.TimeoutNow m) {
-            return PeerMessage.newBuilder()
-                    .setTimeoutNow(TimeoutNow.newBuilder().setCause(toWire(m.cause())));
-        }
-
-        @Override
-        public PeerMessage.Builder readIndexRequest(Message.ReadIndexRequest m) {
-            return PeerMessage.newBuilder()
-                    .setReadIndexRequest(ReadIndexRequest.newBuilder().setContext(m.context()));
-        }
-
-        @Override
-        public PeerMessage.Builder readIndexReply(Message.ReadIndexReply m) {
-            ReadIndexReply.Builder reply = ReadIndexReply.newBuilder().setContext(m.context());
-            if (m.index() != null) {
-                reply.setIndex(m.index());
-            }
-            return PeerMessage.newBuilder().setReadIndexReply(reply);
-        }
-
-        @Override
-        public PeerMessage.Builder logLost(Message.LogLost m) {
-            return PeerMessage.newBuilder().setLogLost(LogLost.newBuilder().setNonce(m.nonce()));
-        }
-
-        @Override
-        public PeerMessage.Builder logEnd(Message.LogEnd m) {
-            return PeerMessage.newBuilder()
-                    .setLogEnd(LogEnd.newBuilder().setNonce(m.nonce()).setLastIndex(m.lastIndex()));
-        }
+            case Message.PreVote m ->
+                wire.setPreVote(
+                        PreVote.newBuilder().setLastIndex(m.lastIndex()).setLastTerm(m.lastTerm()));
+            case Message.PreVoteReply m ->
+                wire.setPreVoteReply(PreVoteReply.newBuilder()
+                        .setCampaign(m.campaign())
+                        .setReason(m.reason().code()));
+            case Message.RequestVote m ->
+                wire.setRequestVote(RequestVote.newBuilder()
+                        .setLastIndex(m.lastIndex())
+                        .setLastTerm(m.lastTerm())
+                        .setTransfer(m.transfer())
+                        .setCause(toWire(m.cause())));
+            case Message.VoteReply m ->
+                wire.setVoteReply(VoteReply.newBuilder().setReason(m.reason().code()));
+            case Message.TimeoutNow m ->
+                wire.setTimeoutNow(TimeoutNow.newBuilder().setCause(toWire(m.cause())));
+            case Message.InstallSnapshot m ->
+                wire.setInstallSnapshot(SnapshotCodec.encode(m.snapshot())
+                        .setOffset(m.offset())
+                        .setSent(m.sent())
+                        .setPriorDigest(m.priorDigest()));
+            case Message.InstallReply m ->
+                wire.setInstallReply(InstallReply.newBuilder()
+                        .setIndex(m.index())
+                        .setSnapshotTerm(m.snapshotTerm())
+                        .setOffset(m.offset())
+                        .setSent(m.sent())
+                        .setComplete(m.complete()));
+            case Message.LogLost m -> wire.setLogLost(LogLost.newBuilder().setNonce(m.nonce()));
+            case Message.LogEnd m ->
+                wire.setLogEnd(LogEnd.newBuilder().setNonce(m.nonce()).setLastIndex(m.lastIndex()));
+        };
+        return complete.build();
     }
 
     private record FromWire(ReplicaId from, ReplicaId to, long term) {

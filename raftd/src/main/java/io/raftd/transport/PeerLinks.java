@@ -100,7 +100,7 @@ public final class PeerLinks implements PeerNetwork, AutoCloseable {
 
     /** Returns the time between two keepalives. */
     long tickMs() {
-        return Math.max(250, Math.min(1000, electionTimeoutMs / 2));
+        return Math.clamp(electionTimeoutMs / 2, 250, 1000);
     }
 
     /**

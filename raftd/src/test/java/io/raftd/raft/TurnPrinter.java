@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Formats the output of a consensus core as lines of text, which tests compare with stored
  * transcripts. Log entries appear as (index,term).
  */
-final class TurnPrinter implements Message.Handler<String> {
+final class TurnPrinter {
     /**
      * Returns one line for each item in {@code ready}, such as an event, a disk write or a message.
      */
@@ -37,7 +37,7 @@ final class TurnPrinter implements Message.Handler<String> {
         ready.reads().forEach(grant -> lines.add(self + " " + read(grant)));
         ready.messages()
                 .forEach(m -> lines.add(name(m.from()) + " > " + name(m.to()) + " "
-                        + m.getClass().getSimpleName() + " term " + m.term() + m.accept(this)));
+                        + m.getClass().getSimpleName() + " term " + m.term() + fields(m)));
         return lines;
     }
 
@@ -123,82 +123,36 @@ final class TurnPrinter implements Message.Handler<String> {
         return " (" + index + "," + term + ")";
     }
 
-    @Override
-    public String preVote(Message.PreVote m) {
-        return " log" + at(m.lastIndex(), m.lastTerm());
-    }
-
-    @Override
-    public String preVoteReply(Message.PreVoteReply m) {
-        return " for " + m.campaign() + " " + m.reason();
-    }
-
-    @Override
-    public String requestVote(Message.RequestVote m) {
-        return " log" + at(m.lastIndex(), m.lastTerm()) + (m.transfer() ? " transfer" : "");
-    }
-
-    @Override
-    public String voteReply(Message.VoteReply m) {
-        return " " + m.reason();
-    }
-
-    @Override
-    public String appendEntries(Message.AppendEntries m) {
-        String entries = m.entries().isEmpty() ? "" : " entries" + entries(m.entries());
-        return " prev" + at(m.prevIndex(), m.prevTerm()) + entries + " commit " + m.commit()
-                + " round " + m.round();
-    }
-
-    @Override
-    public String appendReply(Message.AppendReply m) {
-        return " match " + m.match() + " round " + m.round();
-    }
-
-    @Override
-    public String appendRejected(Message.AppendRejected m) {
-        return " prev " + m.prevIndex() + " hint" + at(m.hintIndex(), m.hintTerm()) + " round "
-                + m.round() + (m.rebuilding() ? " rebuilding" : "");
-    }
-
-    @Override
-    public String installSnapshot(Message.InstallSnapshot m) {
-        return " snapshot" + at(m.snapshot().index(), m.snapshot().term()) + " from byte "
-                + m.offset() + ": " + m.bytes().length;
-    }
-
-    @Override
-    public String installReply(Message.InstallReply m) {
-        return " snapshot" + at(m.index(), m.snapshotTerm()) + " to byte " + m.offset();
-    }
-
-    @Override
-    public String timeoutNow(Message.TimeoutNow m) {
-        return "";
-    }
-
-    /**
-     * Prints only the low 32 bits of the request id (context), because the high bits are random.
-     */
-    @Override
-    public String readIndexRequest(Message.ReadIndexRequest m) {
-        return " context " + (int) m.context();
-    }
-
-    @Override
-    public String readIndexReply(Message.ReadIndexReply m) {
-        return " context " + (int) m.context()
-                + (m.index() == null ? " not from me" : " index " + m.index());
-    }
-
-    @Override
-    public String logLost(Message.LogLost m) {
-        return "";
-    }
-
-    @Override
-    public String logEnd(Message.LogEnd m) {
-        return " last " + m.lastIndex();
+    private static String fields(Message message) {
+        return switch (message) {
+            case Message.PreVote m -> " log" + at(m.lastIndex(), m.lastTerm());
+            case Message.PreVoteReply m -> " for " + m.campaign() + " " + m.reason();
+            case Message.RequestVote m ->
+                " log" + at(m.lastIndex(), m.lastTerm()) + (m.transfer() ? " transfer" : "");
+            case Message.VoteReply m -> " " + m.reason();
+            case Message.AppendEntries m -> {
+                String entries = m.entries().isEmpty() ? "" : " entries" + entries(m.entries());
+                yield " prev" + at(m.prevIndex(), m.prevTerm()) + entries + " commit " + m.commit()
+                        + " round " + m.round();
+            }
+            case Message.AppendReply m -> " match " + m.match() + " round " + m.round();
+            case Message.AppendRejected m ->
+                " prev " + m.prevIndex() + " hint" + at(m.hintIndex(), m.hintTerm()) + " round "
+                        + m.round() + (m.rebuilding() ? " rebuilding" : "");
+            case Message.InstallSnapshot m ->
+                " snapshot" + at(m.snapshot().index(), m.snapshot().term()) + " from byte "
+                        + m.offset() + ": " + m.bytes().length;
+            case Message.InstallReply m ->
+                " snapshot" + at(m.index(), m.snapshotTerm()) + " to byte " + m.offset();
+            case Message.TimeoutNow _ -> "";
+            // The high bits of the context are random.
+            case Message.ReadIndexRequest m -> " context " + (int) m.context();
+            case Message.ReadIndexReply m ->
+                " context " + (int) m.context()
+                        + (m.index() == null ? " not from me" : " index " + m.index());
+            case Message.LogLost _ -> "";
+            case Message.LogEnd m -> " last " + m.lastIndex();
+        };
     }
 
     /** Returns one line per replica with its role, term and log position. */

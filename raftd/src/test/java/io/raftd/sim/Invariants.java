@@ -247,7 +247,7 @@ public final class Invariants {
                 message.from(),
                 message,
                 disk.hardState().term());
-        message.accept(sends);
+        sends.check(message);
     }
 
     ElectionInvariants elections() {

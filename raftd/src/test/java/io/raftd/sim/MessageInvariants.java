@@ -6,7 +6,7 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 
 /** Checks each outgoing message of a simulated node against the sender's durable state. */
-final class MessageInvariants implements Message.Handler<Boolean> {
+final class MessageInvariants {
     private final Invariants invariants;
 
     MessageInvariants(Invariants invariants) {
@@ -29,39 +29,35 @@ final class MessageInvariants implements Message.Handler<Boolean> {
                 m);
     }
 
-    @Override
-    public Boolean preVote(Message.PreVote m) {
-        checkMayVote(m);
-        return true;
-    }
-
-    @Override
-    public Boolean preVoteReply(Message.PreVoteReply m) {
-        if (m.reason().granted()) {
-            checkMayVote(m);
+    void check(Message message) {
+        switch (message) {
+            case Message.PreVote m -> checkMayVote(m);
+            case Message.PreVoteReply m -> {
+                if (m.reason().granted()) {
+                    checkMayVote(m);
+                }
+                invariants.elections().preVoteAnswered(m);
+            }
+            case Message.RequestVote m -> {
+                checkMayVote(m);
+                invariants.elections().voteRequested(m, disk(m));
+            }
+            case Message.VoteReply m -> {
+                if (m.reason().granted()) {
+                    checkMayVote(m);
+                    invariants.elections().votes(m.from(), m.term(), m.to(), disk(m));
+                }
+            }
+            case Message.AppendEntries m -> appendEntries(m);
+            case Message.AppendReply m -> appendReply(m);
+            case Message.InstallSnapshot _, Message.LogEnd _ ->
+                invariants.entryTree().leads(message.term(), message.from());
+            case Message.AppendRejected _, Message.InstallReply _, Message.TimeoutNow _ -> {}
+            case Message.ReadIndexRequest _, Message.ReadIndexReply _, Message.LogLost _ -> {}
         }
-        invariants.elections().preVoteAnswered(m);
-        return true;
     }
 
-    @Override
-    public Boolean requestVote(Message.RequestVote m) {
-        checkMayVote(m);
-        invariants.elections().voteRequested(m, disk(m));
-        return true;
-    }
-
-    @Override
-    public Boolean voteReply(Message.VoteReply m) {
-        if (m.reason().granted()) {
-            checkMayVote(m);
-            invariants.elections().votes(m.from(), m.term(), m.to(), disk(m));
-        }
-        return true;
-    }
-
-    @Override
-    public Boolean appendEntries(Message.AppendEntries m) {
+    private void appendEntries(Message.AppendEntries m) {
         EntryTree entryTree = invariants.entryTree();
         entryTree.leads(m.term(), m.from());
         long next = m.prevIndex() + 1;
@@ -75,7 +71,6 @@ final class MessageInvariants implements Message.Handler<Boolean> {
                 entryTree.seen(m.from(), entry);
             }
         }
-        return true;
     }
 
     /**
@@ -90,8 +85,7 @@ final class MessageInvariants implements Message.Handler<Boolean> {
         return index <= invariants.watch(leader).durableState().lastIndex();
     }
 
-    @Override
-    public Boolean appendReply(Message.AppendReply m) {
+    private void appendReply(Message.AppendReply m) {
         DurableState disk = invariants.watch(m.from()).durableState();
         Violation.unless(
                 m.match() <= disk.lastIndex(),
@@ -99,48 +93,5 @@ final class MessageInvariants implements Message.Handler<Boolean> {
                 m.from(),
                 m.match(),
                 disk.lastIndex());
-        return true;
-    }
-
-    @Override
-    public Boolean appendRejected(Message.AppendRejected m) {
-        return true;
-    }
-
-    @Override
-    public Boolean installSnapshot(Message.InstallSnapshot m) {
-        invariants.entryTree().leads(m.term(), m.from());
-        return true;
-    }
-
-    @Override
-    public Boolean installReply(Message.InstallReply m) {
-        return true;
-    }
-
-    @Override
-    public Boolean timeoutNow(Message.TimeoutNow m) {
-        return true;
-    }
-
-    @Override
-    public Boolean readIndexRequest(Message.ReadIndexRequest m) {
-        return true;
-    }
-
-    @Override
-    public Boolean readIndexReply(Message.ReadIndexReply m) {
-        return true;
-    }
-
-    @Override
-    public Boolean logLost(Message.LogLost m) {
-        return true;
-    }
-
-    @Override
-    public Boolean logEnd(Message.LogEnd m) {
-        invariants.entryTree().leads(m.term(), m.from());
-        return true;
     }
 }

@@ -82,9 +82,7 @@ final class LocksView implements View<LocksView.Row> {
     @Override
     public void arrange(Layout layout, ViewInput<Row> input) {
         LockSurvey survey = input.state().locks();
-        int rows = layout.rows() < TALL
-                ? 5
-                : Math.max(5, Math.min(12, 1 + input.items().size()));
+        int rows = layout.rows() < TALL ? 5 : Math.clamp(1 + input.items().size(), 5, 12);
         TextBlock remark = remark(layout.inside(), survey);
         Row selected = input.selection();
         long nowMs = input.state().nowMs();

@@ -102,7 +102,7 @@ record LogOutline(
     }
 
     private static long bounded(long index) {
-        return Math.max(0, Math.min(MAX_INDEX, index));
+        return Math.clamp(index, 0, MAX_INDEX);
     }
 
     /** Returns the term of an entry, or {@link #UNKNOWN}. */

@@ -51,16 +51,13 @@ public final class LeaseForecast {
     }
 
     private void removeEndangered(Command command) {
-        if (command instanceof MvccCommand.Fenced fenced) {
-            removeEndangered(fenced.command());
-        } else if (command instanceof MvccCommand.Confined confined) {
-            removeEndangered(confined.command());
-        } else if (command instanceof MvccCommand.Revoke revoke) {
-            leases.remove(revoke.id());
-        } else if (command instanceof MvccCommand.Expire) {
-            expiredAtMs = leases.clockMs();
-        } else if (command instanceof RestoreStep.Commit || command instanceof AccountChange) {
-            blind = true;
+        switch (command) {
+            case MvccCommand.Fenced fenced -> removeEndangered(fenced.command());
+            case MvccCommand.Confined confined -> removeEndangered(confined.command());
+            case MvccCommand.Revoke revoke -> leases.remove(revoke.id());
+            case MvccCommand.Expire _ -> expiredAtMs = leases.clockMs();
+            case RestoreStep.Commit _, AccountChange _ -> blind = true;
+            default -> {}
         }
     }
 

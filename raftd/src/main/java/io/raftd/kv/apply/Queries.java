@@ -9,16 +9,11 @@ import io.raftd.kv.mvcc.KeySpace;
 public record Queries(KeySpace keys, HistoryPolicy policy) {
 
     public QueryResult answer(Query query) {
-        if (query instanceof Query.Get get) {
-            return new QueryResult.Got(keys.get(get.key()), keys.revision());
-        }
-        if (query instanceof Query.Cost cost) {
-            return TransactionCost.estimate(cost.transaction(), keys);
-        }
-        if (query instanceof Query.Totals) {
-            return totals();
-        }
-        throw new IllegalArgumentException("not a query to this store: " + query);
+        return switch (query) {
+            case Query.Get(byte[] key) -> new QueryResult.Got(keys.get(key), keys.revision());
+            case Query.Cost(var transaction) -> TransactionCost.estimate(transaction, keys);
+            case Query.Totals() -> totals();
+        };
     }
 
     private QueryResult totals() {

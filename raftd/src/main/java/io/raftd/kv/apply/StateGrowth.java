@@ -27,115 +27,38 @@ import java.util.function.ToLongFunction;
  * needs memory for its <i>link</i> to that lease. A put with a time to live (TTL) creates an
  * <i>implicit</i> lease, which is removed when it has no keys left.
  */
-public record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
+public record StateGrowth(KeySpace keys) {
     /** The growth of a command that adds no data, and may run even if the state is full. */
     private static final long FREES = -1;
 
-    @Override
-    public Long put(Put c) {
-        return Pair.bytes(c.key(), c.value()) - bytes(c.key());
+    public long of(Command command) {
+        return switch (command) {
+            case Put(byte[] key, byte[] value) -> Pair.bytes(key, value) - bytes(key);
+            case CompareAndSet c -> Pair.bytes(c.key(), c.value()) - bytes(c.key());
+            case Delete(byte[] key) -> -bytes(key);
+            // Digits that are added to an existing value are ignored.
+            case Increment c -> bytes(c.key()) > 0 ? 0 : Pair.bytes(c.key(), new byte[1]);
+            case Transaction transaction -> transaction(transaction);
+            case MvccCommand.Fenced fenced -> of(fenced.command());
+            case MvccCommand.Confined confined -> of(confined.command());
+            case MvccCommand.Grant grant -> (long) LeaseTable.LEASE_BYTES + grant.owner().length;
+            case MvccCommand.Renew _,
+                    MvccCommand.Revoke _,
+                    MvccCommand.Expire _,
+                    MvccCommand.Advance _,
+                    MvccCommand.Compact _,
+                    MvccCommand.LimitHistory _,
+                    MvccCommand.TrimHistory _ -> FREES;
+            // The accounts have a limit of their own, and a full store must still revoke a right.
+            case AccountChange _ -> FREES;
+            // The items of a restore in progress have a separate memory limit.
+            case RestoreStep _ -> 0;
+        };
     }
 
-    @Override
-    public Long delete(Delete c) {
-        return -bytes(c.key());
-    }
-
-    @Override
-    public Long compareAndSet(CompareAndSet c) {
-        return Pair.bytes(c.key(), c.value()) - bytes(c.key());
-    }
-
-    /**
-     * Reports growth only if the increment creates the key. Digits added to an existing value are
-     * ignored.
-     */
-    @Override
-    public Long increment(Increment c) {
-        return bytes(c.key()) > 0 ? 0 : Pair.bytes(c.key(), new byte[1]);
-    }
-
-    /** Returns 0, because the items of a restore in progress have a separate memory limit. */
-    @Override
-    public Long begin(RestoreStep.Begin step) {
-        return 0L;
-    }
-
-    @Override
-    public Long batch(RestoreStep.Batch step) {
-        return 0L;
-    }
-
-    @Override
-    public Long commit(RestoreStep.Commit step) {
-        return 0L;
-    }
-
-    @Override
-    public Long abort(RestoreStep.Abort step) {
-        return 0L;
-    }
-
-    @Override
-    public Long transaction(Transaction transaction) {
+    private long transaction(Transaction transaction) {
         long growth = atMost(transaction) + sum(transaction, this::keptLeaseBytes);
         return growth == 0 && sum(transaction, this::deletesAKey) > 0 ? FREES : growth;
-    }
-
-    @Override
-    public Long fenced(MvccCommand.Fenced c) {
-        return c.command().accept(this);
-    }
-
-    @Override
-    public Long confined(MvccCommand.Confined c) {
-        return c.command().accept(this);
-    }
-
-    @Override
-    public Long grant(MvccCommand.Grant c) {
-        return (long) LeaseTable.LEASE_BYTES + c.owner().length;
-    }
-
-    @Override
-    public Long renew(MvccCommand.Renew c) {
-        return FREES;
-    }
-
-    @Override
-    public Long revoke(MvccCommand.Revoke c) {
-        return FREES;
-    }
-
-    @Override
-    public Long compact(MvccCommand.Compact c) {
-        return FREES;
-    }
-
-    @Override
-    public Long limitHistory(MvccCommand.LimitHistory c) {
-        return FREES;
-    }
-
-    @Override
-    public Long trimHistory(MvccCommand.TrimHistory c) {
-        return FREES;
-    }
-
-    @Override
-    public Long advance(MvccCommand.Advance c) {
-        return FREES;
-    }
-
-    /** The accounts have a limit of their own, and a full store must not keep a right in force. */
-    @Override
-    public Long changeAccounts(AccountChange c) {
-        return FREES;
-    }
-
-    @Override
-    public Long expire() {
-        return FREES;
     }
 
     private long deletesAKey(TransactionOp op) {

@@ -71,20 +71,18 @@ final class TransactionCost {
 
     /** Returns {@code before} plus the cost of an operation. */
     private long add(long before, TransactionOp op) {
-        if (op instanceof Transaction transaction) {
-            long cost = before + 1;
-            for (int i = 0; i < transaction.comparisons().size() && cost <= limit; i++) {
-                cost += of(transaction.comparisons().get(i));
+        return switch (op) {
+            case TransactionOp.Put put -> before + 1 + keptBytes(put) / Quota.KEY;
+            case TransactionOp.Delete delete -> before + 1 + count(delete.keys());
+            case TransactionOp.Range range -> before + 1 + of(range);
+            case Transaction transaction -> {
+                long cost = before + 1;
+                for (int i = 0; i < transaction.comparisons().size() && cost <= limit; i++) {
+                    cost += of(transaction.comparisons().get(i));
+                }
+                yield Math.max(add(cost, transaction.then()), add(cost, transaction.otherwise()));
             }
-            return Math.max(add(cost, transaction.then()), add(cost, transaction.otherwise()));
-        }
-        if (op instanceof TransactionOp.Put put) {
-            return before + 1 + keptBytes(put) / Quota.KEY;
-        }
-        if (op instanceof TransactionOp.Delete delete) {
-            return before + 1 + count(delete.keys());
-        }
-        return before + 1 + of((TransactionOp.Range) op);
+        };
     }
 
     private long add(long before, List<TransactionOp> branch) {

@@ -60,11 +60,6 @@ public record AccountChange(
     }
 
     @Override
-    public <R> R accept(Handler<R> handler) {
-        return handler.changeAccounts(this);
-    }
-
-    @Override
     public int featureLevel() {
         return ACCOUNTS_LEVEL;
     }

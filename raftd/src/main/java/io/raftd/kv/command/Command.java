@@ -16,65 +16,15 @@ public sealed interface Command
     /** The maximum key length. It is part of the log format. */
     int MAX_KEY_BYTES = 4096;
 
-    <R> R accept(Handler<R> handler);
-
     /** Returns the feature level that a cluster needs before this command may enter its log. */
     default int featureLevel() {
         return Configuration.FIRST_LEVEL;
-    }
-
-    /** A visitor with one method per command type. */
-    interface Handler<R> {
-        R put(Put command);
-
-        R delete(Delete command);
-
-        R compareAndSet(CompareAndSet command);
-
-        R increment(Increment command);
-
-        R begin(RestoreStep.Begin step);
-
-        R batch(RestoreStep.Batch step);
-
-        R commit(RestoreStep.Commit step);
-
-        R abort(RestoreStep.Abort step);
-
-        R advance(MvccCommand.Advance command);
-
-        R changeAccounts(AccountChange command);
-
-        R transaction(Transaction transaction);
-
-        R fenced(MvccCommand.Fenced command);
-
-        R confined(MvccCommand.Confined command);
-
-        R grant(MvccCommand.Grant command);
-
-        R renew(MvccCommand.Renew command);
-
-        R revoke(MvccCommand.Revoke command);
-
-        R compact(MvccCommand.Compact command);
-
-        R limitHistory(MvccCommand.LimitHistory command);
-
-        R trimHistory(MvccCommand.TrimHistory command);
-
-        R expire();
     }
 
     /** Sets the value of a key. */
     record Put(byte[] key, byte[] value) implements Command {
         public Put {
             checkKey(key);
-        }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.put(this);
         }
     }
 
@@ -83,22 +33,12 @@ public sealed interface Command
         public Delete {
             checkKey(key);
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.delete(this);
-        }
     }
 
     /** Sets the value of a key only if the key meets the expectation. */
     record CompareAndSet(byte[] key, Expect expect, byte[] value) implements Command {
         public CompareAndSet {
             checkKey(key);
-        }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.compareAndSet(this);
         }
     }
 
@@ -109,11 +49,6 @@ public sealed interface Command
     record Increment(byte[] key, long by) implements Command {
         public Increment {
             checkKey(key);
-        }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.increment(this);
         }
     }
 

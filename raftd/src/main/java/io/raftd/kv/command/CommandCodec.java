@@ -92,7 +92,7 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     public static byte[] encode(Proposal proposal) {
-        return proposal.command().accept(new CommandEncoder(proposal)).toArray();
+        return new CommandEncoder(proposal).write(proposal.command()).toArray();
     }
 
     /**

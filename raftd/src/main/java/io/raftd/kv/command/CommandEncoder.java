@@ -6,13 +6,16 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Expect;
 import io.raftd.kv.command.Command.Increment;
+import io.raftd.kv.command.MvccCommand.Advance;
 import io.raftd.kv.command.MvccCommand.Compact;
 import io.raftd.kv.command.MvccCommand.Confined;
+import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Fenced;
 import io.raftd.kv.command.MvccCommand.Grant;
 import io.raftd.kv.command.MvccCommand.LimitHistory;
 import io.raftd.kv.command.MvccCommand.Renew;
 import io.raftd.kv.command.MvccCommand.Revoke;
+import io.raftd.kv.command.MvccCommand.TrimHistory;
 import io.raftd.kv.command.RestoreStep.Abort;
 import io.raftd.kv.command.RestoreStep.Batch;
 import io.raftd.kv.command.RestoreStep.Begin;
@@ -27,7 +30,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Writes one proposal in the format that {@link CommandCodec} and {@link MvccFormat} describe. */
-final class CommandEncoder implements Command.Handler<CommandEncoder> {
+final class CommandEncoder {
     private static final int USUAL_BYTES = 256;
     private static final ByteBuffer NOT_BEGUN = ByteBuffer.allocate(0);
 
@@ -46,37 +49,47 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
         return out.hasRemaining() ? Arrays.copyOf(out.array(), out.position()) : out.array();
     }
 
-    @Override
-    public CommandEncoder put(Command.Put c) {
-        int size = CommandCodec.FIXED + c.key().length + Integer.BYTES + c.value().length;
-        return head(CommandCodec.PUT, size).key(c.key()).bytes(c.value());
+    CommandEncoder write(Command command) {
+        return switch (command) {
+            case Command.Put(byte[] key, byte[] value) -> {
+                int size = CommandCodec.FIXED + key.length + Integer.BYTES + value.length;
+                yield head(CommandCodec.PUT, size).key(key).bytes(value);
+            }
+            case Transaction t -> mvcc(MvccFormat.TRANSACTION).branches(t);
+            case Command.Delete(byte[] key) -> head(CommandCodec.DELETE).key(key);
+            case CompareAndSet(byte[] key, Expect expect, byte[] value) ->
+                head(CommandCodec.COMPARE_AND_SET).key(key).expectation(expect).bytes(value);
+            case Increment(byte[] key, long by) ->
+                head(CommandCodec.INCREMENT).key(key).number(by);
+            case Fenced f ->
+                mvcc(MvccFormat.FENCED).bytes(f.key()).number(f.token()).inner(f.command());
+            case Confined c -> confined(c);
+            case Grant g -> grant(g);
+            case Renew(var ids) -> mvcc(MvccFormat.RENEW).list(ids, this::number);
+            case Revoke(long id, byte[] prefix) ->
+                mvcc(MvccFormat.REVOKE).number(id).bytes(prefix);
+            case Expire() -> mvcc(MvccFormat.EXPIRE);
+            case Advance(long revision) -> mvcc(MvccFormat.ADVANCE).number(revision);
+            case Compact(long revision) -> mvcc(MvccFormat.COMPACT).number(revision);
+            case LimitHistory(long bytes) -> mvcc(MvccFormat.LIMIT_HISTORY).number(bytes);
+            case TrimHistory(long revision) -> mvcc(MvccFormat.TRIM_HISTORY).number(revision);
+            case AccountChange c -> changeAccounts(c);
+            case Begin b -> begin(b);
+            case Batch b -> batch(b);
+            case Commit c -> commit(c);
+            case Abort(UUID id) -> head(CommandCodec.ABORT).id(id);
+        };
     }
 
-    @Override
-    public CommandEncoder delete(Command.Delete c) {
-        return head(CommandCodec.DELETE).key(c.key());
+    private CommandEncoder expectation(Expect expect) {
+        return switch (expect) {
+            case Expect.Value(byte[] value) -> code(CommandCodec.VALUE).bytes(value);
+            case Expect.Revision(long revision) -> code(CommandCodec.REVISION).number(revision);
+            case Expect.Absent() -> code(CommandCodec.ABSENT);
+        };
     }
 
-    @Override
-    public CommandEncoder compareAndSet(CompareAndSet c) {
-        head(CommandCodec.COMPARE_AND_SET).key(c.key());
-        if (c.expect() instanceof Expect.Value e) {
-            code(CommandCodec.VALUE).bytes(e.value());
-        } else if (c.expect() instanceof Expect.Revision e) {
-            code(CommandCodec.REVISION).number(e.revision());
-        } else {
-            code(CommandCodec.ABSENT);
-        }
-        return bytes(c.value());
-    }
-
-    @Override
-    public CommandEncoder increment(Increment c) {
-        return head(CommandCodec.INCREMENT).key(c.key()).number(c.by());
-    }
-
-    @Override
-    public CommandEncoder begin(Begin b) {
+    private CommandEncoder begin(Begin b) {
         head(b.isImport() ? CommandCodec.BEGIN_IMPORT : CommandCodec.BEGIN)
                 .id(b.id())
                 .number(b.items())
@@ -85,8 +98,7 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
         return b.isImport() ? number(b.revision()) : this;
     }
 
-    @Override
-    public CommandEncoder batch(Batch b) {
+    private CommandEncoder batch(Batch b) {
         head(b.isImport() ? CommandCodec.IMPORT_BATCH : CommandCodec.BATCH)
                 .id(b.id())
                 .number(b.number())
@@ -107,8 +119,7 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
         }
     }
 
-    @Override
-    public CommandEncoder commit(Commit c) {
+    private CommandEncoder commit(Commit c) {
         return c.accounts() == null
                 ? head(CommandCodec.COMMIT).id(c.id())
                 : head(CommandCodec.COMMIT_ACCOUNTS)
@@ -116,13 +127,7 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
                         .bytes(c.accounts().encoded());
     }
 
-    @Override
-    public CommandEncoder advance(MvccCommand.Advance a) {
-        return mvcc(MvccFormat.ADVANCE).number(a.revision());
-    }
-
-    @Override
-    public CommandEncoder changeAccounts(AccountChange c) {
+    private CommandEncoder changeAccounts(AccountChange c) {
         return mvcc(MvccFormat.ACCOUNT_CHANGE)
                 .constant(c.action())
                 .bytes(c.user().getBytes(UTF_8))
@@ -132,29 +137,13 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
                 .bytes(c.secret());
     }
 
-    @Override
-    public CommandEncoder abort(Abort a) {
-        return head(CommandCodec.ABORT).id(a.id());
-    }
-
-    @Override
-    public CommandEncoder transaction(Transaction t) {
-        return mvcc(MvccFormat.TRANSACTION).branches(t);
-    }
-
     private CommandEncoder branches(Transaction t) {
         return list(t.comparisons(), this::comparison)
                 .list(t.then(), this::operation)
                 .list(t.otherwise(), this::operation);
     }
 
-    @Override
-    public CommandEncoder fenced(Fenced f) {
-        return mvcc(MvccFormat.FENCED).bytes(f.key()).number(f.token()).inner(f.command());
-    }
-
-    @Override
-    public CommandEncoder confined(Confined c) {
+    private CommandEncoder confined(Confined c) {
         boolean byUser = !c.user().isEmpty();
         return mvcc(byUser ? MvccFormat.CONFINED_USER : MvccFormat.CONFINED)
                 .bytes(byUser ? c.user().getBytes(UTF_8) : c.prefix())
@@ -162,41 +151,10 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
                 .inner(c.command());
     }
 
-    @Override
-    public CommandEncoder grant(Grant g) {
+    private CommandEncoder grant(Grant g) {
         return g.owner().length == 0
                 ? mvcc(MvccFormat.GRANT).number(g.id()).number(g.ttlMs())
                 : mvcc(MvccFormat.OWNED_GRANT).number(g.id()).number(g.ttlMs()).bytes(g.owner());
-    }
-
-    @Override
-    public CommandEncoder renew(Renew r) {
-        return mvcc(MvccFormat.RENEW).list(r.ids(), this::number);
-    }
-
-    @Override
-    public CommandEncoder revoke(Revoke r) {
-        return mvcc(MvccFormat.REVOKE).number(r.id()).bytes(r.prefix());
-    }
-
-    @Override
-    public CommandEncoder expire() {
-        return mvcc(MvccFormat.EXPIRE);
-    }
-
-    @Override
-    public CommandEncoder compact(Compact c) {
-        return mvcc(MvccFormat.COMPACT).number(c.revision());
-    }
-
-    @Override
-    public CommandEncoder limitHistory(LimitHistory l) {
-        return mvcc(MvccFormat.LIMIT_HISTORY).number(l.bytes());
-    }
-
-    @Override
-    public CommandEncoder trimHistory(MvccCommand.TrimHistory t) {
-        return mvcc(MvccFormat.TRIM_HISTORY).number(t.revision());
     }
 
     private CommandEncoder mvcc(byte kind) {
@@ -264,7 +222,7 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
                 constant(p.expiry()).number(p.operand()).flag(p.previous());
             }
             case Delete d -> code(MvccFormat.DELETE).range(d.keys()).flag(d.previous());
-            default -> code(MvccFormat.TRANSACTION).branches((Transaction) op);
+            case Transaction nested -> code(MvccFormat.TRANSACTION).branches(nested);
         }
     }
 

@@ -56,11 +56,6 @@ public sealed interface MvccCommand extends Command
         }
 
         @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.fenced(this);
-        }
-
-        @Override
         public int featureLevel() {
             return Math.max(LEVEL, command.featureLevel());
         }
@@ -74,11 +69,6 @@ public sealed interface MvccCommand extends Command
             implements MvccCommand {
         public Confined(byte[] prefix, List<Long> leases, Command command) {
             this(prefix, "", leases, command);
-        }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.confined(this);
         }
 
         @Override
@@ -105,23 +95,13 @@ public sealed interface MvccCommand extends Command
         }
 
         @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.grant(this);
-        }
-
-        @Override
         public int featureLevel() {
             return owner.length == 0 ? LEVEL : OWNER_LEVEL;
         }
     }
 
     /** Restarts the timers of the given leases, each with its full TTL. Unknown ids are ignored. */
-    record Renew(List<Long> ids) implements MvccCommand {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.renew(this);
-        }
-    }
+    record Renew(List<Long> ids) implements MvccCommand {}
 
     /**
      * Deletes a lease and its keys. The command is declined unless every key of the lease matches
@@ -140,11 +120,6 @@ public sealed interface MvccCommand extends Command
         public boolean isIfEmpty() {
             return prefix.length > MAX_KEY_BYTES;
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.revoke(this);
-        }
     }
 
     /**
@@ -155,11 +130,6 @@ public sealed interface MvccCommand extends Command
     record Expire() implements MvccCommand {
         /** How many leases one command removes at most. All replicas must agree. */
         public static final int MAX_LEASES = 256;
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.expire();
-        }
     }
 
     /** Raises the store's revision to at least this one. If it rises, the history is emptied. */
@@ -169,23 +139,13 @@ public sealed interface MvccCommand extends Command
         }
 
         @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.advance(this);
-        }
-
-        @Override
         public int featureLevel() {
             return RestoreStep.IMPORT_LEVEL;
         }
     }
 
     /** Removes all changes that are older than the given revision from the history. */
-    record Compact(long revision) implements MvccCommand {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.compact(this);
-        }
-    }
+    record Compact(long revision) implements MvccCommand {}
 
     /** Sets the maximum size of a history that has never been trimmed. */
     record LimitHistory(long bytes) implements MvccCommand {
@@ -194,11 +154,6 @@ public sealed interface MvccCommand extends Command
                 throw new IllegalArgumentException(
                         "the history limit " + bytes + " is not positive");
             }
-        }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.limitHistory(this);
         }
 
         @Override
@@ -219,10 +174,6 @@ public sealed interface MvccCommand extends Command
      * out.
      */
     record TrimHistory(long revision) implements MvccCommand {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.trimHistory(this);
-        }
 
         @Override
         public int featureLevel() {

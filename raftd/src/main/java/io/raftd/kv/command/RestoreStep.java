@@ -84,11 +84,6 @@ public sealed interface RestoreStep extends Command {
                                 + " items and " + bytes + " bytes");
             }
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.begin(this);
-        }
     }
 
     /**
@@ -128,11 +123,6 @@ public sealed interface RestoreStep extends Command {
                         + " bytes) is empty, is too large, or has a negative number");
             }
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.batch(this);
-        }
     }
 
     /**
@@ -151,20 +141,10 @@ public sealed interface RestoreStep extends Command {
         public int featureLevel() {
             return accounts == null ? Configuration.FIRST_LEVEL : IMPORT_LEVEL;
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.commit(this);
-        }
     }
 
     /** Discards the staged items. */
-    record Abort(UUID id) implements RestoreStep {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.abort(this);
-        }
-    }
+    record Abort(UUID id) implements RestoreStep {}
 
     /** A lease of an import. It starts with its full time at the commit. */
     record Lease(long id, long ttlMs) {

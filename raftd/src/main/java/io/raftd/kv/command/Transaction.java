@@ -24,11 +24,6 @@ public record Transaction(
      */
     public static final int MAX_OPERATIONS = 128;
 
-    @Override
-    public <R> R accept(Handler<R> handler) {
-        return handler.transaction(this);
-    }
-
     /** Returns whether both branches only read keys. */
     public boolean isReadOnly() {
         return isReadOnly(then) && isReadOnly(otherwise);
@@ -78,14 +73,15 @@ public record Transaction(
 
         static Writes of(TransactionOp op) {
             Writes writes = new Writes();
-            if (op instanceof TransactionOp.Put put) {
-                writes.puts.add(put.key());
-            } else if (op instanceof TransactionOp.Delete delete) {
-                writes.deletes.add(delete.keys());
-            } else if (op instanceof Transaction nested) {
-                // Only one of the two branches runs, so they cannot conflict with each other.
-                writes.add(of(nested.then));
-                writes.add(of(nested.otherwise));
+            switch (op) {
+                case TransactionOp.Put put -> writes.puts.add(put.key());
+                case TransactionOp.Delete delete -> writes.deletes.add(delete.keys());
+                case TransactionOp.Range _ -> {}
+                case Transaction nested -> {
+                    // Only one of the two branches runs, so they cannot conflict with each other.
+                    writes.add(of(nested.then));
+                    writes.add(of(nested.otherwise));
+                }
             }
             return writes;
         }

@@ -28,7 +28,7 @@ public record HistoryPolicy(long windowMs) {
     /** Returns the trim that the leader should propose now, or null if none is needed. */
     public MvccCommand.@Nullable TrimHistory command(
             History history, long nowMs, long maxStateBytes) {
-        long least = Math.max(1, Math.min(maxStateBytes / 8, MvccCommand.SMALL_HISTORY_BYTES));
+        long least = Math.clamp(maxStateBytes / 8, 1, MvccCommand.SMALL_HISTORY_BYTES);
         long recent = history.log.revisionAfter(nowMs - windowMs);
         long oldest =
                 Math.max(oldestKept(history, recent, least), oldestEvicted(history, nowMs, least));

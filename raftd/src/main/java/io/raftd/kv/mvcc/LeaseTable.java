@@ -152,7 +152,7 @@ public final class LeaseTable {
             return Long.MAX_VALUE;
         }
         long remaining = Math.max(0, next.deadlineMs + 1 - clockMs);
-        return Math.min(remaining, Math.max(MIN_TICK_MS, Math.min(remaining / 8, MAX_TICK_MS)));
+        return Math.min(remaining, Math.clamp(remaining / 8, MIN_TICK_MS, MAX_TICK_MS));
     }
 
     private @Nullable Granted nextToExpire() {

@@ -56,7 +56,7 @@ public final class LeaseView {
         if (lease == null) {
             return null;
         }
-        long elapsedMs = Math.max(0, Math.min(clusterTimeMs - appliedMs, leases.tickMs()));
+        long elapsedMs = Math.clamp(clusterTimeMs - appliedMs, 0, leases.tickMs());
         long remainingMs = Math.max(0, lease.deadlineMs() - leases.clockMs() - elapsedMs);
         return new LeaseInfo(lease.id(), lease.ttlMs(), remainingMs, List.of());
     }

@@ -125,7 +125,7 @@ public record DiskPlan(long freeBytes, Usage used, long nextSnapshotBytes) {
 
     /** Returns what is left for the archive, whatever the settings ask for. */
     public long archiveLimit() {
-        long lenders = Math.min(MAX_LENDER_BYTES, Math.max(0, used.history - historyLimit()));
+        long lenders = Math.clamp(used.history - historyLimit(), 0, MAX_LENDER_BYTES);
         return Math.max(0, besideLog() - historyLimit() - lenders);
     }
 

@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** An event for a node to process: a peer's message, a client's request or a finished disk job. */
 public sealed interface Input {
     /** An input that a node can process only once it belongs to a cluster. */
-    sealed interface ForMember extends Input {
-        /** Calls the handler's method for this kind of input. */
-        void deliverTo(InputHandler handler);
-    }
+    sealed interface ForMember extends Input {}
 
     /** An input from a client. Every request gets exactly one reply. */
     sealed interface Request extends ForMember {
@@ -28,20 +25,10 @@ public sealed interface Input {
     }
 
     /** A message from another replica. Its entries have already been verified. */
-    record Received(Message message) implements ForMember {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Received(Message message) implements ForMember {}
 
     /** Part of a message from another replica has arrived, and the rest is still in transit. */
-    record Receiving(ReplicaId from) implements ForMember {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Receiving(ReplicaId from) implements ForMember {}
 
     /** A message about forming or joining the cluster. */
     record ReceivedBootstrap(BootstrapMessage message) implements Input {}
@@ -90,11 +77,6 @@ public sealed interface Input {
         public boolean isUrgent() {
             return client == Shared.URGENT;
         }
-
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
     }
 
     /**
@@ -105,23 +87,13 @@ public sealed interface Input {
      *     enough for it
      */
     record Read(Query query, boolean stale, Reply<Answer> reply, Executor executor)
-            implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+            implements Request {}
 
     /**
      * Transfers leadership to {@code target}, or to the best follower if the target is null. The
      * reply is the new leader's term. The request is refused if a different node ends up as leader.
      */
-    record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {}
 
     /**
      * Changes the membership. The reply is sent when the change is committed.
@@ -137,12 +109,7 @@ public sealed interface Input {
             boolean dryRun,
             boolean force,
             Reply<MembershipOutcome> reply)
-            implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+            implements Request {}
 
     /**
      * Takes a snapshot of the applied state, and replies with the newest snapshot. The parameter
@@ -162,11 +129,6 @@ public sealed interface Input {
         public TakeSnapshot(Reply<Snapshot> reply) {
             this(Long.MAX_VALUE, reply);
         }
-
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
     }
 
     /**
@@ -176,12 +138,7 @@ public sealed interface Input {
      * with NOT_FOUND if the snapshot is gone.
      */
     record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
-            implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+            implements Request {}
 
     /**
      * Asks the leader to send its newest snapshot to a peer. Nothing is sent if the peer has
@@ -191,12 +148,7 @@ public sealed interface Input {
      * @param disk the id of the peer's data directory, or null to match the peer by node id alone
      */
     record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
-            implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+            implements Request {}
 
     /**
      * Asks the leader for a {@link ForcedInstall}, or repeats that demand.
@@ -204,63 +156,28 @@ public sealed interface Input {
      * @param barrier 0, or the barrier of the demand that is repeated
      */
     record ForceSnapshot(String node, @Nullable UUID disk, long barrier, Reply<ForcedInstall> reply)
-            implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+            implements Request {}
 
     /** A member reports that a committed configuration has removed this replica. */
-    record Removed(String byWhom) implements ForMember {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Removed(String byWhom) implements ForMember {}
 
     /** A replica of this cluster has reported its health. */
-    record Reported(ReplicaId replica, PeerHealth health) implements ForMember {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Reported(ReplicaId replica, PeerHealth health) implements ForMember {}
 
     /** A replica of this cluster has reported its capabilities in a handshake. */
-    record Met(ReplicaId replica, PeerCapabilities capabilities) implements ForMember {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Met(ReplicaId replica, PeerCapabilities capabilities) implements ForMember {}
 
     /**
      * A replica's process seems to have exited. The connection to the replica was reset, and
      * reconnecting failed with "connection refused".
      */
-    record Gone(ReplicaId replica) implements ForMember {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record Gone(ReplicaId replica) implements ForMember {}
 
     /** Verifies a part of the stored log. The reply is the index at which to go on. */
-    record VerifyLog(long from, Reply<Long> reply) implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record VerifyLog(long from, Reply<Long> reply) implements Request {}
 
     /** Reads stored log entries, starting at index {@code from}. See {@link Storage#read}. */
-    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {
-        @Override
-        public void deliverTo(InputHandler handler) {
-            handler.on(this);
-        }
-    }
+    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {}
 
     /**
      * A disk job has finished. {@code effect} delivers the job's result or throws its exception.

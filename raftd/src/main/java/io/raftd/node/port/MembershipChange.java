@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * describes the desired end state, so repeating it is harmless.
  */
 public sealed interface MembershipChange {
-    <R> R accept(Handler<R> handler);
-
     /**
      * Identifies a member.
      *
@@ -41,12 +39,7 @@ public sealed interface MembershipChange {
      * @param takesAddress whether it will replace the silent voter that has its address
      */
     record AddLearner(Member member, boolean inPlace, int featureLevel, boolean takesAddress)
-            implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.addLearner(this);
-        }
-    }
+            implements MembershipChange {}
 
     /**
      * Adds a learner as the autopilot does: with the checks of {@link AddLearner}, and in one step
@@ -61,64 +54,29 @@ public sealed interface MembershipChange {
             boolean staging,
             @Nullable Member superseded,
             @Nullable Repairs repairs)
-            implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.admit(this);
-        }
-    }
+            implements MembershipChange {}
 
     /** Counts a repair. Its commit proves that the cluster works without the damaged node. */
-    record CountRepair(Repairs repairs) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.countRepair(this);
-        }
-    }
+    record CountRepair(Repairs repairs) implements MembershipChange {}
 
     /** Promotes a learner to voter. */
-    record Promote(Name name) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.promote(this);
-        }
-    }
+    record Promote(Name name) implements MembershipChange {}
 
     /** Demotes a voter to learner. */
-    record Demote(Name name) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.demote(this);
-        }
-    }
+    record Demote(Name name) implements MembershipChange {}
 
     /** Removes a member permanently. */
-    record Remove(Name name) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.remove(this);
-        }
-    }
+    record Remove(Name name) implements MembershipChange {}
 
     /** Removes a voter permanently and promotes a learner, in one step. */
-    record Replace(Name old, Name successor) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.replace(this);
-        }
-    }
+    record Replace(Name old, Name successor) implements MembershipChange {}
 
     /**
      * Changes a member's address.
      *
      * @param answers whether the caller has verified that the member answers at the new address
      */
-    record Update(Name name, String address, boolean answers) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.update(this);
-        }
-    }
+    record Update(Name name, String address, boolean answers) implements MembershipChange {}
 
     /**
      * Replaces the whole membership. The listed members become voters at the given addresses, and
@@ -128,54 +86,14 @@ public sealed interface MembershipChange {
         public Reconfigure {
             voters = List.copyOf(voters);
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.reconfigure(this);
-        }
     }
 
     /**
      * Sets the read lease, which lets the leader answer reads without asking a quorum. Null turns
      * the read lease off, so that a quorum must confirm each read.
      */
-    record SetLease(@Nullable ReadLease lease) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.setLease(this);
-        }
-    }
+    record SetLease(@Nullable ReadLease lease) implements MembershipChange {}
 
     /** Raises the feature level to at least {@code level}. */
-    record RaiseLevel(int level) implements MembershipChange {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.raiseLevel(this);
-        }
-    }
-
-    /** A visitor with one method for each kind of change. */
-    interface Handler<R> {
-        R addLearner(AddLearner change);
-
-        R admit(Admit change);
-
-        R countRepair(CountRepair change);
-
-        R promote(Promote change);
-
-        R demote(Demote change);
-
-        R remove(Remove change);
-
-        R replace(Replace change);
-
-        R update(Update change);
-
-        R reconfigure(Reconfigure change);
-
-        R setLease(SetLease change);
-
-        R raiseLevel(RaiseLevel change);
-    }
+    record RaiseLevel(int level) implements MembershipChange {}
 }

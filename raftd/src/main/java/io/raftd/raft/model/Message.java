@@ -17,19 +17,12 @@ public sealed interface Message {
      */
     long term();
 
-    <R> R accept(Handler<R> handler);
-
     /**
      * Asks whether the receiver would vote for the sender in {@code term}. The request does not
      * change any node's term (9.6).
      */
     record PreVote(ReplicaId from, ReplicaId to, long term, long lastIndex, long lastTerm)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.preVote(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Answers a {@link PreVote}.
@@ -38,12 +31,7 @@ public sealed interface Message {
      * @param campaign the term that the request asked about
      */
     record PreVoteReply(ReplicaId from, ReplicaId to, long term, long campaign, VoteReason reason)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.preVoteReply(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Asks for the receiver's vote (3.4).
@@ -60,24 +48,14 @@ public sealed interface Message {
             long lastTerm,
             boolean transfer,
             HandoverCause cause)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.requestVote(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Answers a {@link RequestVote}. {@code term} is the voter's term, which may differ from the
      * request's.
      */
     record VoteReply(ReplicaId from, ReplicaId to, long term, VoteReason reason)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.voteReply(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Replicates log entries (3.5). Without entries, the message serves as a heartbeat.
@@ -126,11 +104,6 @@ public sealed interface Message {
                     previousCrc,
                     List.of());
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.appendEntries(this);
-        }
     }
 
     /**
@@ -152,11 +125,6 @@ public sealed interface Message {
             implements Message {
         /** The priority of a replica that has none configured. */
         public static final int DEFAULT_PRIORITY = 50;
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.appendReply(this);
-        }
     }
 
     /**
@@ -192,11 +160,6 @@ public sealed interface Message {
                 long round) {
             this(from, to, term, prevIndex, hintIndex, hintTerm, round, false);
         }
-
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.appendRejected(this);
-        }
     }
 
     /**
@@ -217,10 +180,6 @@ public sealed interface Message {
             long sent,
             long priorDigest)
             implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.installSnapshot(this);
-        }
 
         @Override
         public String toString() {
@@ -245,33 +204,18 @@ public sealed interface Message {
             long offset,
             long sent,
             boolean complete)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.installReply(this);
-        }
-    }
+            implements Message {}
 
     /** Asks the target of a leadership transfer to start an election immediately (3.10). */
     record TimeoutNow(ReplicaId from, ReplicaId to, long term, HandoverCause cause)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.timeoutNow(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Asks the leader for a read index, so that a follower can serve reads itself (6.4).
      * {@code context} is a request number, which the reply echoes.
      */
     record ReadIndexRequest(ReplicaId from, ReplicaId to, long term, long context)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.readIndexRequest(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Answers the follower's read requests up to and including {@code context}.
@@ -284,62 +228,16 @@ public sealed interface Message {
             ReplicaId to,
             long term,
             long context,
-            @Nullable Long index) implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.readIndexReply(this);
-        }
-    }
+            @Nullable Long index) implements Message {}
 
     /**
      * Reports that a follower has lost its log, and asks for the leader's last index. The reply
      * echoes the random {@code nonce}, so the follower can recognize and ignore a late reply to a
      * report of an earlier loss.
      */
-    record LogLost(ReplicaId from, ReplicaId to, long term, long nonce) implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.logLost(this);
-        }
-    }
+    record LogLost(ReplicaId from, ReplicaId to, long term, long nonce) implements Message {}
 
     /** Answers a {@link LogLost} with the leader's last index at the time the request arrived. */
     record LogEnd(ReplicaId from, ReplicaId to, long term, long nonce, long lastIndex)
-            implements Message {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.logEnd(this);
-        }
-    }
-
-    /** A visitor with one method per message type. */
-    interface Handler<R> {
-        R preVote(PreVote m);
-
-        R preVoteReply(PreVoteReply m);
-
-        R requestVote(RequestVote m);
-
-        R voteReply(VoteReply m);
-
-        R appendEntries(AppendEntries m);
-
-        R appendReply(AppendReply m);
-
-        R appendRejected(AppendRejected m);
-
-        R installSnapshot(InstallSnapshot m);
-
-        R installReply(InstallReply m);
-
-        R timeoutNow(TimeoutNow m);
-
-        R readIndexRequest(ReadIndexRequest m);
-
-        R readIndexReply(ReadIndexReply m);
-
-        R logLost(LogLost m);
-
-        R logEnd(LogEnd m);
-    }
+            implements Message {}
 }

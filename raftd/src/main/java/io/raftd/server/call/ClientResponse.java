@@ -190,44 +190,37 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
 
     /** Returns the response to a write. */
     public static ClientResponse written(StateMachine.Result result) {
-        if (result instanceof CommandResult.Written w) {
-            return of(Response.newBuilder()
-                    .setWritten(Written.newBuilder()
-                            .setRevision(w.revision())
-                            .setExisted(w.existed())
-                            .setValue(w.value())));
-        }
-        if (result instanceof CommandResult.CompareFailed c) {
-            String state = c.version() == 0
-                    ? "the key does not exist"
-                    : "the key changed at revision " + c.modRevision();
-            ClientResponse answer = failed(ErrorCode.COMPARE_FAILED, state);
-            answer.header
-                    .getGotBuilder()
-                    .setCreateRevision(c.createRevision())
-                    .setModRevision(c.modRevision())
-                    .setVersion(c.version());
-            return answer;
-        }
-        if (result instanceof CommandResult.Rejected r) {
-            return rejected(r);
-        }
-        if (result instanceof CommandResult.NotRestored r) {
-            return notRestored(r);
-        }
-        if (result instanceof TransactionResult t) {
-            return of(ResultEncoder.transaction(t));
-        }
-        if (result instanceof CommandResult.Executed e) {
-            return of(ResultEncoder.executed(e));
-        }
-        if (result instanceof CommandResult.Renewed r) {
-            return of(ResultEncoder.leases(r.leases(), false, r.revision()));
-        }
-        if (result instanceof Declined d) {
-            return of(ResultEncoder.declined(d));
-        }
-        throw new IllegalStateException("a command had the unexpected result " + result);
+        return switch (result) {
+            case CommandResult.Written w ->
+                of(Response.newBuilder()
+                        .setWritten(Written.newBuilder()
+                                .setRevision(w.revision())
+                                .setExisted(w.existed())
+                                .setValue(w.value())));
+            case TransactionResult t -> of(ResultEncoder.transaction(t));
+            case CommandResult.Executed e -> of(ResultEncoder.executed(e));
+            case CommandResult.Renewed r ->
+                of(ResultEncoder.leases(r.leases(), false, r.revision()));
+            case CommandResult.CompareFailed c -> compareFailed(c);
+            case CommandResult.Rejected r -> rejected(r);
+            case CommandResult.NotRestored r -> notRestored(r);
+            case Declined d -> of(ResultEncoder.declined(d));
+            default ->
+                throw new IllegalStateException("a command had the unexpected result " + result);
+        };
+    }
+
+    private static ClientResponse compareFailed(CommandResult.CompareFailed c) {
+        String state = c.version() == 0
+                ? "the key does not exist"
+                : "the key changed at revision " + c.modRevision();
+        ClientResponse answer = failed(ErrorCode.COMPARE_FAILED, state);
+        answer.header
+                .getGotBuilder()
+                .setCreateRevision(c.createRevision())
+                .setModRevision(c.modRevision())
+                .setVersion(c.version());
+        return answer;
     }
 
     private static ClientResponse notRestored(CommandResult.NotRestored r) {

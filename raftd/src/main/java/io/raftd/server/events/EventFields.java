@@ -244,18 +244,15 @@ final class EventFields {
 
     private EventFields put(String name, @Nullable Object value) {
         Field.Builder field = event.addFieldsBuilder().setName(name);
-        if (value instanceof ReplicaId replica) {
-            field.setText(replica.node());
-        } else if (value instanceof Number number) {
-            field.setNumber(number.longValue());
-        } else if (value instanceof Boolean flag) {
-            field.setFlag(flag);
-        } else if (value instanceof List<?> list) {
-            Texts.Builder texts = Texts.newBuilder();
-            list.forEach(text -> texts.addText(String.valueOf(text)));
-            field.setTexts(texts);
-        } else if (value != null) {
-            field.setText(value.toString());
+        switch (value) {
+            case null -> {}
+            case ReplicaId replica -> field.setText(replica.node());
+            case Number number -> field.setNumber(number.longValue());
+            case Boolean flag -> field.setFlag(flag);
+            case List<?> list ->
+                field.setTexts(Texts.newBuilder()
+                        .addAllText(list.stream().map(String::valueOf).toList()));
+            default -> field.setText(value.toString());
         }
         return this;
     }

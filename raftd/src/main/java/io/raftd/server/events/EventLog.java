@@ -23,63 +23,67 @@ public final class EventLog implements Consumer<Event> {
     public void accept(Event event) {
         LoggingEventBuilder line = (event instanceof Event.QuorumLost ? log.atWarn() : log.atInfo())
                 .addKeyValue("term", event.term());
-        if (event instanceof Event.RoleChanged e) {
-            line.addKeyValue("from", e.from())
-                    .addKeyValue("to", e.to())
-                    .addKeyValue("reason", e.reason())
-                    .log("role changed");
-        } else if (event instanceof Event.VoteCast e) {
-            line.addKeyValue("candidate", e.candidate())
-                    .addKeyValue("reason", e.reason())
-                    .log(e.preVote() ? "pre-vote cast" : "vote cast");
-        } else if (event instanceof Event.VoteReceived e) {
-            line.addKeyValue("voter", e.voter())
-                    .addKeyValue("reason", e.reason())
-                    .log(e.preVote() ? "pre-vote received" : "vote received");
-        } else if (event instanceof Event.LeaderElected e) {
-            line.addKeyValue("votes", e.result().votes())
-                    .addKeyValue("electionMs", e.result().electionMs())
-                    .log("elected");
-        } else if (event instanceof Event.LeaderChanged e) {
-            line.addKeyValue("leader", e.leader()).log("leader changed");
-        } else if (event instanceof Event.QuorumLost e) {
-            line.addKeyValue("silent", e.silent()).log("this leader lost its quorum");
-        } else if (event instanceof Event.HandoverBegun e) {
-            line.addKeyValue("target", e.target())
-                    .log(
-                            e.cause() == HandoverCause.PRIORITY
-                                    ? "handing leadership over to a node of higher priority"
-                                    : "handing leadership over");
-        } else if (event instanceof Event.HandoverFailed e) {
-            line.addKeyValue("target", e.target()).log("handover failed; this node still leads");
-        } else if (event instanceof Event.LogTruncated e) {
-            line.addKeyValue("from", e.from())
-                    .addKeyValue("to", e.to())
-                    .log("log truncated: removed uncommitted entries");
-        } else if (event instanceof Event.EntriesLost e) {
-            line.addKeyValue("acknowledged", e.acknowledged())
-                    .addKeyValue("lastIndex", e.lastIndex())
-                    .log("this node lost entries that it acknowledged,"
-                            + " and does not vote until it has them again;"
-                            + " was its data directory restored from a copy?");
-        } else if (event instanceof Event.Diverged e) {
-            line.addKeyValue("other", e.other())
-                    .addKeyValue("index", e.index())
-                    .log(Advice.join(
-                            "this node and another have different histories;"
-                                    + " a data directory may have been restored from a copy",
-                            "raftctl doctor"));
-        } else if (event instanceof Event.Rebuilt e) {
-            line.addKeyValue("index", e.index()).log("the log is rebuilt: this node votes again");
-        } else if (event instanceof Event.AutopilotActed e) {
-            line.log(
-                    "the autopilot {}: {}",
-                    AutopilotAction.of(e.action()).done(e.node()),
-                    e.reason());
-        } else if (event instanceof Event.ConfigurationChanged e) {
-            line.addKeyValue("index", e.index())
-                    .addKeyValue("members", members(e.configuration()))
-                    .log("configuration changed");
+        switch (event) {
+            case Event.RoleChanged e ->
+                line.addKeyValue("from", e.from())
+                        .addKeyValue("to", e.to())
+                        .addKeyValue("reason", e.reason())
+                        .log("role changed");
+            case Event.VoteCast e ->
+                line.addKeyValue("candidate", e.candidate())
+                        .addKeyValue("reason", e.reason())
+                        .log(e.preVote() ? "pre-vote cast" : "vote cast");
+            case Event.VoteReceived e ->
+                line.addKeyValue("voter", e.voter())
+                        .addKeyValue("reason", e.reason())
+                        .log(e.preVote() ? "pre-vote received" : "vote received");
+            case Event.LeaderElected e ->
+                line.addKeyValue("votes", e.result().votes())
+                        .addKeyValue("electionMs", e.result().electionMs())
+                        .log("elected");
+            case Event.LeaderChanged e ->
+                line.addKeyValue("leader", e.leader()).log("leader changed");
+            case Event.QuorumLost e ->
+                line.addKeyValue("silent", e.silent()).log("this leader lost its quorum");
+            case Event.HandoverBegun e ->
+                line.addKeyValue("target", e.target())
+                        .log(
+                                e.cause() == HandoverCause.PRIORITY
+                                        ? "handing leadership over to a node of higher priority"
+                                        : "handing leadership over");
+            case Event.HandoverFailed e ->
+                line.addKeyValue("target", e.target())
+                        .log("handover failed; this node still leads");
+            case Event.LogTruncated e ->
+                line.addKeyValue("from", e.from())
+                        .addKeyValue("to", e.to())
+                        .log("log truncated: removed uncommitted entries");
+            case Event.EntriesLost e ->
+                line.addKeyValue("acknowledged", e.acknowledged())
+                        .addKeyValue("lastIndex", e.lastIndex())
+                        .log("this node lost entries that it acknowledged,"
+                                + " and does not vote until it has them again;"
+                                + " was its data directory restored from a copy?");
+            case Event.Diverged e ->
+                line.addKeyValue("other", e.other())
+                        .addKeyValue("index", e.index())
+                        .log(Advice.join(
+                                "this node and another have different histories;"
+                                        + " a data directory may have been restored from a copy",
+                                "raftctl doctor"));
+            case Event.Rebuilt e ->
+                line.addKeyValue("index", e.index())
+                        .log("the log is rebuilt: this node votes again");
+            case Event.AutopilotActed e ->
+                line.log(
+                        "the autopilot {}: {}",
+                        AutopilotAction.of(e.action()).done(e.node()),
+                        e.reason());
+            case Event.ConfigurationChanged e ->
+                line.addKeyValue("index", e.index())
+                        .addKeyValue("members", members(e.configuration()))
+                        .log("configuration changed");
+            default -> {}
         }
     }
 
