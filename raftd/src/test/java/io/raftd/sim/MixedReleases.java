@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
@@ -17,6 +19,11 @@ final class MixedReleases {
     static final int NEW = Configuration.NEWEST_LEVEL;
 
     private MixedReleases() {}
+
+    /** Returns whether the node's release has a command. The first had only plain writes. */
+    static boolean knows(SimNode node, byte[] command) {
+        return node.release() >= MvccCommand.LEVEL || !CommandCodec.isMvcc(command);
+    }
 
     static void received(SimNode node, Message message) {
         if (message instanceof Message.AppendEntries append) {

@@ -510,6 +510,11 @@ public final class SimNode {
         if (process == null) {
             return false;
         }
+        if (input instanceof Input.Propose write && !MixedReleases.knows(this, write.command())) {
+            Refusal unknown = new Refusal(Refusal.Reason.UNSAFE, "this needs a newer release");
+            world.events().after(0, () -> write.reply().refused(unknown));
+            return true;
+        }
         return process.offer(input);
     }
 
