@@ -8,7 +8,6 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.StateMachine;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.sim.CapturedReply;
 import io.raftd.sim.SeededRandom;
@@ -98,8 +97,7 @@ final class Writer {
                 Proposal write =
                         new Proposal(new SessionStamp(session, sequence, sequence, 0), command);
                 CapturedReply<StateMachine.Result> reply = new CapturedReply<>();
-                if (node.offer(new Input.Propose(
-                        CommandCodec.encode(write), Configuration.FIRST_LEVEL, reply))) {
+                if (node.offer(new Input.Propose(CommandCodec.encode(write), reply))) {
                     replies.add(reply);
                 }
             }

@@ -123,10 +123,9 @@ final class AuthService {
 
     private static void read(
             EtcdCall call, AuthRead.Builder read, Function<AccountList, Message.Builder> answer) {
-        call.inspect(
+        call.ask(
                 Request.newBuilder().setAuthRead(read).build(),
-                (response, body) ->
-                        call.reply(answer.apply(response.getAccounts()).build()));
+                response -> call.reply(answer.apply(response.getAccounts()).build()));
     }
 
     static void enable(EtcdCall call) {
@@ -222,9 +221,7 @@ final class AuthService {
         if (flaw != null) {
             call.authorize(request, () -> call.fail(flaw));
         } else {
-            call.inspect(
-                    request,
-                    (response, body) -> call.backend().authorizer().catchUp(call::replyEmpty));
+            call.ask(request, response -> call.backend().authorizer().catchUp(call::replyEmpty));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.raftd.etcd;
 import io.netty.channel.EventLoop;
 import io.raftd.etcd.rpc.EtcdIds;
 import io.raftd.etcd.wire.ResponseHeader;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.server.RequestLimits;
@@ -31,7 +32,6 @@ final class Backend {
     private final int maxWriteBytes;
     private final long memberId;
     private long clusterId;
-    private boolean keepsHistory;
 
     /**
      * The highest revision that this node has sent in a response header. It can be higher than the
@@ -102,8 +102,7 @@ final class Backend {
     }
 
     boolean keepsHistory() {
-        keepsHistory = keepsHistory || services.store().reader().keepsHistory();
-        return keepsHistory;
+        return services.store().reader().keepsHistory();
     }
 
     /** Returns the newest revision that this node knows to be committed. */
@@ -114,10 +113,12 @@ final class Backend {
     /**
      * Returns whether a read may use this node's state without contacting the leader. That is
      * allowed if this node has applied all writes that it has confirmed to clients. It is also
-     * allowed if there is no leader to catch up with.
+     * allowed if there is no leader to catch up with, unless the store has yet to start its
+     * history.
      */
     boolean allowsStaleRead() {
-        return announced <= services.store().reader().revision() || !hasLeader();
+        StoreReader store = services.store().reader();
+        return store.keepsHistory() && (announced <= store.revision() || !hasLeader());
     }
 
     ResponseHeader header() {

@@ -10,7 +10,6 @@ import io.raftd.etcd.wire.EmptyResponse;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
-import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
@@ -39,9 +38,6 @@ record EtcdCall(
         Consumer<RpcStatus> onError) {
     private static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
-    private static final Request ENABLE_HISTORY = Request.newBuilder()
-            .setHistory(HistoryOp.newBuilder().setEnable(HistoryOp.Enable.getDefaultInstance()))
-            .build();
 
     /** Returns a copy of this call that passes its errors to {@code handler}. */
     EtcdCall catching(Consumer<RpcStatus> handler) {
@@ -77,24 +73,19 @@ record EtcdCall(
         return "true".equals(rpc.metadata("hasleader"));
     }
 
-    /**
-     * Sends a request about keys or leases, once this node keeps a history of changes (see
-     * {@link #withHistory}). Passes a successful response to {@code then}.
-     */
+    /** Sends a request. Passes a successful response to {@code then}. */
     void ask(Request request, Consumer<Response> then) {
         ask(request, request, then);
     }
 
     /** Sends a request in place of another one, if the caller may send that. */
     void ask(Request equivalent, Request sent, Consumer<Response> then) {
-        withHistory(
-                equivalent,
-                () -> send(equivalent, sent, (response, body) -> then.accept(response)));
+        send(equivalent, sent, (response, _) -> then.accept(response));
     }
 
     /** Runs an action once this node has applied all that is committed now. */
     void whenCurrent(Runnable action) {
-        barrier(BARRIER, false, action);
+        whenCurrent(BARRIER, false, action);
     }
 
     /**
@@ -102,29 +93,19 @@ record EtcdCall(
      * equivalent request. The action then reads the store itself.
      */
     void whenCurrent(Request equivalent, boolean stale, Runnable action) {
-        withHistory(equivalent, () -> barrier(equivalent, stale, action));
+        backend.router()
+                .barrier(
+                        caller,
+                        connection,
+                        equivalent,
+                        stale,
+                        rpc::isOpen,
+                        ifOk((_, _) -> action.run()));
     }
 
-    /** Works like {@link #ask}, but does not enable the history of changes. */
+    /** Works like {@link #ask}, but also passes on the response's body. */
     void inspect(Request request, LocalRequests.Receiver then) {
         send(request, request, then);
-    }
-
-    /**
-     * Runs an action once this node keeps a history of changes, which a leader of 1.4.0 starts only
-     * when asked. Even a read needs the history, because the client may later start a watch from
-     * the revision that the read returned.
-     */
-    void withHistory(Runnable action) {
-        inspect(ENABLE_HISTORY, (enabled, _) -> whenCurrent(action));
-    }
-
-    private void withHistory(Request equivalent, Runnable action) {
-        if (backend.keepsHistory()) {
-            action.run();
-        } else {
-            authorize(equivalent, () -> withHistory(action));
-        }
     }
 
     /** Runs an action if the caller may send a request, and otherwise fails the call. */
@@ -151,17 +132,6 @@ record EtcdCall(
     boolean mayStillWatch(KeySpan keys) {
         return Permissions.denial(backend.authorizer().refresh(caller), Permissions.watch(keys))
                 == null;
-    }
-
-    private void barrier(Request equivalent, boolean stale, Runnable action) {
-        backend.router()
-                .barrier(
-                        caller,
-                        connection,
-                        equivalent,
-                        stale,
-                        rpc::isOpen,
-                        ifOk((response, body) -> action.run()));
     }
 
     private void send(Request equivalent, Request request, LocalRequests.Receiver then) {

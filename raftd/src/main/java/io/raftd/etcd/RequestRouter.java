@@ -186,9 +186,7 @@ public final class RequestRouter {
 
     /** Any node can confirm that authentication was never on. */
     private static boolean needsLeader(Caller caller, Request request) {
-        return request.getHistory().hasEnable()
-                || request.hasAuthChange()
-                        && !AccountRequests.onlyConfirms(request, caller.accounts())
+        return request.hasAuthChange() && !AccountRequests.onlyConfirms(request, caller.accounts())
                 || Permissions.writes(request);
     }
 
@@ -296,7 +294,7 @@ public final class RequestRouter {
 
         private boolean mayRetry(@Nullable ErrorCode code) {
             return code == ErrorCode.UNKNOWN_OUTCOME
-                    ? request.getLease().hasRenew() || request.getHistory().hasEnable()
+                    ? request.getLease().hasRenew()
                     : code == ErrorCode.NOT_LEADER
                             || code == ErrorCode.NO_LEADER
                             || code == ErrorCode.BUSY;

@@ -80,12 +80,12 @@ final class WatchStream implements RpcListener {
 
     @Override
     public void onRequest(Message message) {
-        WatchRequest request = (WatchRequest) message;
         if (backend.keepsHistory()) {
-            serve(request);
-        } else {
+            serve((WatchRequest) message);
+        } else if (call.rpc().isOpen()) {
             call.rpc().pauseInput(true);
-            call.withHistory(() -> serve(request));
+            call.whenCurrent(() -> backend.loop()
+                    .schedule(() -> onRequest(message), PROGRESS_RETRY_MS, TimeUnit.MILLISECONDS));
         }
     }
 

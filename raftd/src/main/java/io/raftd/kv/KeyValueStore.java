@@ -306,7 +306,7 @@ public final class KeyValueStore implements StateMachine {
      * first one drops no change, and only ends the history's ledger.
      */
     @Override
-    public List<Chore> upkeep(long nowMs, long maxStateBytes) {
+    public List<byte[]> upkeep(long nowMs, long maxStateBytes) {
         History history = keys.history();
         if (!history.mayBorrow()) {
             return List.of();
@@ -314,11 +314,11 @@ public final class KeyValueStore implements StateMachine {
         MvccCommand due = history.hasLedger()
                 ? new MvccCommand.TrimHistory(history.oldest())
                 : policy.command(history, nowMs, maxStateBytes);
-        return due == null ? List.of() : List.of(chore(due));
+        return due == null ? List.of() : List.of(encode(due));
     }
 
     @Override
-    public List<Chore> expiries(long nowMs, long maxKeys) {
+    public List<byte[]> expiries(long nowMs, long maxKeys) {
         long sinceEntryMs = nowMs - clusterTimeMs();
         if (sinceEntryMs < keys.leases().tickMs()) {
             return List.of();
@@ -326,7 +326,7 @@ public final class KeyValueStore implements StateMachine {
         int overdue = keys.leases().countOverdue(sinceEntryMs, maxKeys);
         // Even if no lease is overdue, one entry is due, which advances the leases' clock.
         int entries = 1 + Math.max(0, overdue - 1) / MvccCommand.Expire.MAX_LEASES;
-        return Collections.nCopies(entries, chore(new MvccCommand.Expire()));
+        return Collections.nCopies(entries, encode(new MvccCommand.Expire()));
     }
 
     @Override
@@ -341,10 +341,8 @@ public final class KeyValueStore implements StateMachine {
                 leases.next(CommandCodec.decode(command, 0, command.length), timeMs);
     }
 
-    private static Chore chore(Command command) {
-        return new Chore(
-                CommandCodec.encode(new Proposal(SessionStamp.NONE, command)),
-                command.featureLevel());
+    private static byte[] encode(Command command) {
+        return CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
     }
 
     private static Proposal decode(Entry entry) {

@@ -1,6 +1,5 @@
 package io.raftd.node;
 
-import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Guards the feature levels above {@link Configuration#BASE_LEVEL}. Rising to one takes away the
  * way back to the previous release, so only an operator may do it, and only if every member has
- * told this process that it supports the level. Until then, commands of that level are refused.
+ * told this process that it supports the level.
  */
 final class FeatureGate {
     private final Raft raft;
@@ -24,21 +23,6 @@ final class FeatureGate {
     FeatureGate(Raft raft, MemberCapabilities capabilities) {
         this.raft = raft;
         this.capabilities = capabilities;
-    }
-
-    /** Returns why the cluster's level is too low for a command, or null if it is high enough. */
-    @Nullable
-    Refusal refusal(Input.Propose request) {
-        int level = request.featureLevel();
-        if (level <= raft.committedLevel()) {
-            return null;
-        }
-        return level <= raft.configuration().featureLevel()
-                ? new Refusal(Reason.BUSY, "feature level " + level + " is not committed yet")
-                : new Refusal(
-                        Reason.UNSAFE,
-                        "this needs feature level " + level,
-                        Step.run("feature-level", "raise"));
     }
 
     /** Returns why the cluster cannot rise to the level, or null if it can. */

@@ -47,7 +47,7 @@ final class PendingRequests {
     private final PriorityQueue<Granted> granted =
             new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
     private final MembershipChanges changes;
-    private final FeatureGate gate;
+
     private List<Waiting> reads = new ArrayList<>();
     private @Nullable Transferring transferring;
     private long nextRead = 1;
@@ -85,7 +85,7 @@ final class PendingRequests {
         this.queue = queue;
         this.proposed = new ProposedCommands(queue);
         this.limit = limit;
-        this.gate = gate;
+
         this.changes = new MembershipChanges(raft, health, gate::heldBack, this::notLeader);
     }
 
@@ -108,7 +108,7 @@ final class PendingRequests {
     /** Takes a command that has had its turn, or needs none. */
     void propose(Input.Propose request) {
         Refusal refusal = refusal();
-        refusal = refusal == null ? gate.refusal(request) : refusal;
+
         if (refusal != null) {
             request.reply().refused(refusal);
         } else {

@@ -3,7 +3,6 @@ package io.raftd.node;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
-import io.raftd.node.port.StateMachine.Chore;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.node.port.StorageSpace;
 import io.raftd.raft.Raft;
@@ -77,10 +76,10 @@ final class Upkeep {
     private static final class Round implements Reply<Result> {
         private int pending;
 
-        void propose(List<Chore> chores, PendingRequests requests) {
-            for (Chore chore : chores) {
+        void propose(List<byte[]> commands, PendingRequests requests) {
+            for (byte[] command : commands) {
                 pending++;
-                requests.propose(Input.Propose.urgent(chore.command(), chore.featureLevel(), this));
+                requests.propose(Input.Propose.urgent(command, this));
             }
         }
 

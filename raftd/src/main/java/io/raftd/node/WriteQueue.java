@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Decides when a leader takes a command into its log. Nothing overtakes in the log, so only an
  * {@link AdmissionWindow} of commands is in flight there. The others wait here, in the order of a
  * {@link FairQueue}. An urgent command passes them, and has memory of its own. All wait while the
- * state needs a migration, which {@link Upkeep} makes. Times are in ns.
+ * state needs a migration, which {@link Upkeep} makes, so no command enters the log before the
+ * cluster has the feature level for it. Times are in ns.
  *
  * <p>The memory of a waiting command is charged to its client, so the queue needs no limit.
  */

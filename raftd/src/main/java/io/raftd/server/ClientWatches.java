@@ -82,9 +82,6 @@ final class ClientWatches implements RequestOrigin.Watching {
     @Override
     public ClientResponse open(long id, HistoryOp.Watch request) {
         KeyRange keys = TxnDecoder.range(request.getKeys());
-        if (!store.totals().keepsHistory()) {
-            return ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet");
-        }
         long bytes = Pools.watchBytes(request.getKeys());
         if (!account.take(bytes)) {
             return ClientResponse.failed(ErrorCode.BUSY, account.refusal());

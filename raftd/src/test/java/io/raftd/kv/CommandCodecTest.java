@@ -87,7 +87,6 @@ class CommandCodecTest {
         assertThat(CommandCodec.decode(encoded, 0, encoded.length))
                 .usingRecursiveComparison()
                 .isEqualTo(proposal);
-        assertThat(proposal.featureLevel()).isEqualTo(4);
     }
 
     @Test

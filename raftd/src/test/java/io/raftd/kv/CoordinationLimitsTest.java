@@ -56,8 +56,7 @@ class CoordinationLimitsTest {
     private @Nullable Command upkeep(long nowMs, long maxState) {
         return Stream.of(store.upkeep(nowMs, maxState), store.expiries(nowMs, 32_768))
                 .flatMap(List::stream)
-                .map(due -> CommandCodec.decode(due.command(), 0, due.command().length)
-                        .command())
+                .map(due -> CommandCodec.decode(due, 0, due.length).command())
                 .findFirst()
                 .orElse(null);
     }

@@ -14,7 +14,6 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.history.HistorySpace;
-import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.EntryType;
 import io.raftd.sim.files.CrashableFiles;
@@ -59,13 +58,13 @@ class HistoryPolicyTest {
     }
 
     private void upkeep() {
-        for (StateMachine.Chore due : store.upkeep(log.timeMs, maxState)) {
+        for (byte[] bytes : store.upkeep(log.timeMs, maxState)) {
             chores++;
-            byte[] bytes = due.command();
+
             if (CommandCodec.decode(bytes, 0, bytes.length).command() instanceof TrimHistory trim) {
                 trimmedTo = trim.revision();
             }
-            store.apply(log.entry(EntryType.COMMAND, due.command()));
+            store.apply(log.entry(EntryType.COMMAND, bytes));
             assertThat(store.upkeep(log.timeMs, maxState)).isEmpty();
         }
     }

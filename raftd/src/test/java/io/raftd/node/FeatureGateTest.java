@@ -4,25 +4,18 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
-import io.raftd.node.port.Refusal;
 import io.raftd.raft.Raft;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Configuration;
-import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
-import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
-import io.raftd.sim.CapturedReply;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Uses the levels 2 and 3 in place of the present level and a future one. */
@@ -44,12 +37,6 @@ class FeatureGateTest {
             new MemberCapabilities(N1, new PeerCapabilities(3, 0), members);
     private final FeatureGate gate = new FeatureGate(raft, capabilities);
 
-    private Refusal.@Nullable Reason refusal(int level) {
-        Refusal refusal =
-                gate.refusal(new Input.Propose(new byte[1], level, new CapturedReply<>()));
-        return refusal == null ? null : refusal.reason();
-    }
-
     @Case("S33/level")
     @Test
     void levelRisesOnlyIfEveryMemberHasReportedIt() {
@@ -60,22 +47,5 @@ class FeatureGateTest {
                 .contains("n2 supports only 2");
         capabilities.met(N2, new PeerCapabilities(3, 0));
         assertThat(gate.heldBack(3)).isNull();
-    }
-
-    @Case("S33/level")
-    @Test
-    void commandNeedsItsLevelToBeCommitted() {
-        assertThat(refusal(2)).isNull();
-        assertThat(refusal(3)).isEqualTo(Refusal.Reason.UNSAFE);
-
-        Entry raise = Entry.encode(
-                EntryType.CONFIGURATION,
-                new Entry.Place(2, 1, genesis.crc(), 0, 0),
-                ConfigurationCodec.encode(members.atLevel(3)));
-        raft.step(new Message.AppendEntries(N2, N1, 1, 1, 0, 1, 0, 0, 0, null, List.of(raise)));
-        assertThat(refusal(3)).isEqualTo(Refusal.Reason.BUSY);
-
-        raft.step(new Message.AppendEntries(N2, N1, 1, 2, 1, 2, 0, 0, 0, raise.crc(), List.of()));
-        assertThat(refusal(3)).isNull();
     }
 }

@@ -153,7 +153,7 @@ class NodeTest {
         Command command =
                 bytes == 0 ? new Command.Increment(KEY, 1) : new Command.Put(KEY, new byte[bytes]);
         node.offer(new Input.Propose(
-                CommandCodec.encode(new Proposal(stamp, command)), 1, visits, client, 0, reply));
+                CommandCodec.encode(new Proposal(stamp, command)), visits, client, 0, reply));
     }
 
     private void increment() {
@@ -329,8 +329,7 @@ class NodeTest {
         propose("local", 1, 1_000_000);
         SessionStamp stamp = new SessionStamp(new UUID(2, 2), 1, 1, 0);
         byte[] command = CommandCodec.encode(new Proposal(stamp, new Command.Increment(KEY, 1)));
-        node.offer(
-                new Input.Propose(command, 1, 1_000_000, "forwarded", SECOND, named("forwarded")));
+        node.offer(new Input.Propose(command, 1_000_000, "forwarded", SECOND, named("forwarded")));
         finish();
         assertThat(answers).containsExactly("first", "forwarded", "local");
     }
@@ -341,7 +340,7 @@ class NodeTest {
         propose("uploader", 2000, 0);
         SessionStamp stamp = new SessionStamp(new UUID(2, 2), 1, 1, 0);
         byte[] command = CommandCodec.encode(new Proposal(stamp, new Command.Increment(KEY, 1)));
-        node.offer(Input.Propose.urgent(command, 1, new RecordingReply<>()));
+        node.offer(Input.Propose.urgent(command, new RecordingReply<>()));
         turn();
         assertThat(node.status().log().lastIndex()).isEqualTo(5);
     }

@@ -18,7 +18,6 @@ import io.raftd.node.port.SnapshotPart;
 import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Settings;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.sim.files.CrashableFiles;
 import io.raftd.sim.files.Operation;
@@ -161,7 +160,7 @@ class SnapshotInputsTest {
     }
 
     private void write(int bytes) {
-        node.offer(new Input.Propose(put(bytes), Configuration.FIRST_LEVEL, new Answers<>()));
+        node.offer(new Input.Propose(put(bytes), new Answers<>()));
         settleForeground();
     }
 
@@ -216,9 +215,7 @@ class SnapshotInputsTest {
             SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, sequence, 0);
             Command put = new Command.Put(new byte[] {key}, new byte[1 << 19]);
             node.offer(new Input.Propose(
-                    CommandCodec.encode(new Proposal(stamp, put)),
-                    Configuration.FIRST_LEVEL,
-                    new Answers<>()));
+                    CommandCodec.encode(new Proposal(stamp, put)), new Answers<>()));
             settle();
         }
     }
@@ -533,7 +530,7 @@ class SnapshotInputsTest {
         write(1);
         Answers<StateMachine.Result> answers = new Answers<>();
         for (int i = 0; i < 8; i++) {
-            node.offer(new Input.Propose(put(100_000), Configuration.FIRST_LEVEL, answers));
+            node.offer(new Input.Propose(put(100_000), answers));
         }
         settle();
         assertThat(answers.values).hasSize(3);
@@ -551,7 +548,7 @@ class SnapshotInputsTest {
         files.space().limit(files.used() + 800_000);
         Answers<Snapshot> snapshot = take(Long.MAX_VALUE);
         Answers<StateMachine.Result> accepted = new Answers<>();
-        node.offer(new Input.Propose(put(500_000), Configuration.FIRST_LEVEL, accepted));
+        node.offer(new Input.Propose(put(500_000), accepted));
         turn();
         background.remove().run();
         settle();
@@ -565,7 +562,7 @@ class SnapshotInputsTest {
 
     private Answers<StateMachine.Result> propose(int bytes) {
         Answers<StateMachine.Result> answers = new Answers<>();
-        node.offer(new Input.Propose(put(bytes), Configuration.FIRST_LEVEL, answers));
+        node.offer(new Input.Propose(put(bytes), answers));
         settleForeground();
         return answers;
     }

@@ -119,10 +119,7 @@ class StateLimitTest {
                         budget,
                         state -> new MemberCapabilities.Limit(others, "", false))
                 .refusal(
-                        new Input.Propose(
-                                new byte[(int) Math.max(10, growth)],
-                                Configuration.FIRST_LEVEL,
-                                new Ignored()),
+                        new Input.Propose(new byte[(int) Math.max(10, growth)], new Ignored()),
                         pending,
                         pending == 0 ? 0 : 1);
         return refusal == null ? null : refusal.reason();

@@ -227,7 +227,6 @@ class AutopilotScenarioTest {
         leader().offer(new Input.Propose(
                 CommandCodec.encode(new Proposal(
                         SessionStamp.NONE, new Command.Put(new byte[1], new byte[3000]))),
-                Configuration.FIRST_LEVEL,
                 new CapturedReply<>()));
         spare.heap(new StateBudget(2000, false, 2000));
         spare.start();

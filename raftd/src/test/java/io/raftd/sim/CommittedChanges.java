@@ -73,7 +73,7 @@ final class CommittedChanges {
         QueryResult.Totals after = totals();
         long revision = after.revision();
         keyCounts.put(revision, after.keys());
-        if (before.keepsHistory()
+        if (before.historyLimit() > 0
                 && revision > before.revision()
                 && !byRevision.containsKey(revision)) {
             restores.add(revision);

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
@@ -103,8 +102,7 @@ final class HeavyClients {
                     .send(
                             endpoint,
                             leader.endpoint(),
-                            () -> leader.offer(new Input.Propose(
-                                    encoded, MvccCommand.LEVEL, new CapturedReply<>())));
+                            () -> leader.offer(new Input.Propose(encoded, new CapturedReply<>())));
         }
     }
 

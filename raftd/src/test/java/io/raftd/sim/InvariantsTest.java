@@ -21,7 +21,6 @@ import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Pace;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
@@ -213,7 +212,7 @@ class InvariantsTest {
                 new Proposal(stamp, new Command.Increment("k".getBytes(UTF_8), 1)));
         SimNode node = requireNonNull(world.leader());
         CapturedReply<Result> reply = new CapturedReply<>();
-        node.offer(new Input.Propose(command, Configuration.FIRST_LEVEL, reply));
+        node.offer(new Input.Propose(command, reply));
         world.await("the write succeeds", SECOND, () -> reply.value() != null);
         long index = requireNonNull(invariants.committedAt(command));
         Entry entry =

@@ -78,7 +78,7 @@ class LeaseUnderLoadTest {
                 asked = leader;
                 sentAt = now();
                 byte[] renewal = encode(new MvccCommand.Renew(List.of(lease)));
-                leader.offer(Input.Propose.urgent(renewal, MvccCommand.LEVEL, reply));
+                leader.offer(Input.Propose.urgent(renewal, reply));
             }
         }
 

@@ -94,7 +94,7 @@ final class LoadRun {
             cluster.await("the keys are stored", ttl, () -> open == 0);
         }
         byte[] renewal = encode(new MvccCommand.Renew(ids));
-        leader.offer(Input.Propose.urgent(renewal, MvccCommand.LEVEL, answer(renewed -> {})));
+        leader.offer(Input.Propose.urgent(renewal, answer(renewed -> {})));
         cluster.await("the leases are renewed", ttl, () -> open == 0);
         lastOfFleet = lastLease;
         expectEnd(1, lastOfFleet, ttl);
@@ -107,7 +107,7 @@ final class LoadRun {
                 .mapToObj(i ->
                         SimTransactions.put(lease + "/" + i, "", TransactionOp.Expiry.LEASE, lease))
                 .toArray(TransactionOp[]::new)));
-        leader.offer(new Input.Propose(puts, MvccCommand.LEVEL, answer(stored -> {})));
+        leader.offer(new Input.Propose(puts, answer(stored -> {})));
     }
 
     private long expiredKeys() {
@@ -202,8 +202,7 @@ final class LoadRun {
 
     private long grant(long ttl, Runnable then) {
         byte[] grant = encode(new MvccCommand.Grant(++lastLease, ttl / MILLISECOND));
-        leader.offer(new Input.Propose(
-                grant, MvccCommand.LEVEL, 0, ++lastClient, 0, answer(granted -> then.run())));
+        leader.offer(new Input.Propose(grant, 0, ++lastClient, 0, answer(granted -> then.run())));
         return lastLease;
     }
 
@@ -251,7 +250,7 @@ final class LoadRun {
             }
         });
         byte[] renewal = encode(new MvccCommand.Renew(List.of(lease)));
-        leader.offer(Input.Propose.urgent(renewal, MvccCommand.LEVEL, reply));
+        leader.offer(Input.Propose.urgent(renewal, reply));
     }
 
     private static byte[] encode(Command command) {
@@ -322,7 +321,7 @@ final class LoadRun {
             sent = bounds.sent(command.length);
             client.large += isSmall() ? 0 : 1;
             if (client.node == 0) {
-                leader.offer(new Input.Propose(command, MvccCommand.LEVEL, 0, client.id, 0, this));
+                leader.offer(new Input.Propose(command, 0, client.id, 0, this));
             } else {
                 followers.get(client.node - 1).forward(client.id, command, this);
             }

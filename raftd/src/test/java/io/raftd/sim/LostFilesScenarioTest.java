@@ -21,7 +21,6 @@ import io.raftd.node.LostFiles.Stage;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StateMachine.Result;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Message;
 import io.raftd.sim.files.FreeSpace;
 import io.raftd.sim.files.Operation;
@@ -99,7 +98,7 @@ class LostFilesScenarioTest {
     private static void offerWrite(Scenario cluster, SimNode node) {
         byte[] put = CommandCodec.encode(
                 new Proposal(cluster.stamp(node), new Command.Put(new byte[1], VALUE)));
-        node.offer(new Input.Propose(put, Configuration.FIRST_LEVEL, new CapturedReply<>()));
+        node.offer(new Input.Propose(put, new CapturedReply<>()));
     }
 
     @Case("S60")
@@ -208,7 +207,7 @@ class LostFilesScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void compactionUnblocksARepairWhoseSnapshotLacksTheHistory(int victims) {
-        Scenario cluster = Scenario.ofRelease(3, MvccCommand.LARGE_HISTORY_LEVEL);
+        Scenario cluster = Scenario.ofRelease(3, 3);
         commit(cluster, new MvccCommand.LimitHistory(MvccCommand.SMALL_HISTORY_BYTES));
         fill(cluster, 300);
         cluster.run(SECOND);
@@ -238,7 +237,7 @@ class LostFilesScenarioTest {
     private static void commit(Scenario cluster, MvccCommand command) {
         CapturedReply<Result> reply = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
-        cluster.leader().offer(new Input.Propose(encoded, MvccCommand.LEVEL, reply));
+        cluster.leader().offer(new Input.Propose(encoded, reply));
         cluster.await("the command succeeds", 5 * SECOND, () -> reply.value() != null);
     }
 

@@ -9,7 +9,6 @@ import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipOutcome;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.sim.files.CrashPoints.Kind;
 import io.raftd.sim.files.CrashPoints.Point;
@@ -270,8 +269,7 @@ final class ProcessFaults {
             Command write = new Command.Increment("flood".getBytes(UTF_8), 1);
             byte[] command = CommandCodec.encode(new Proposal(stamp, write));
             for (SimNode node : fault.world().nodes()) {
-                fault.tookEffectIf(node.offer(new Input.Propose(
-                        command, Configuration.FIRST_LEVEL, new CapturedReply<>())));
+                fault.tookEffectIf(node.offer(new Input.Propose(command, new CapturedReply<>())));
             }
         }
     }

@@ -21,7 +21,6 @@ import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.StateMachine;
-import io.raftd.raft.model.Configuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -134,7 +133,7 @@ final class RestoreClient {
                 invoked = world.events().now();
             }
             CapturedReply<StateMachine.Result> reply = new CapturedReply<>();
-            if (leader.offer(new Input.Propose(command, Configuration.FIRST_LEVEL, reply))) {
+            if (leader.offer(new Input.Propose(command, reply))) {
                 asked = reply;
                 pollsLeft = 20;
             }

@@ -164,8 +164,8 @@ final class Scenario {
     CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
         CapturedReply<Result> reply = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        int level = command.featureLevel();
-        assertThat(node.offer(new Input.Propose(encoded, level, reply))).isTrue();
+
+        assertThat(node.offer(new Input.Propose(encoded, reply))).isTrue();
         return reply;
     }
 

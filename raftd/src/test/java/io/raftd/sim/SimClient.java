@@ -9,7 +9,6 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
@@ -21,7 +20,6 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine;
-import io.raftd.raft.model.Configuration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -100,7 +98,7 @@ final class SimClient {
     private final class Task {
         private final Call call;
         private final byte @Nullable [] command;
-        private final int featureLevel;
+
         private final long invoked = world.events().now();
         private final long floor = world.invariants().acknowledgedIndex();
         private int attempts;
@@ -110,8 +108,6 @@ final class SimClient {
 
         Task(Call call) {
             this.call = call;
-            this.featureLevel =
-                    call.others().isEmpty() ? Configuration.FIRST_LEVEL : MvccCommand.LEVEL;
             this.command = call.kind().reads() ? null : command();
         }
 
@@ -173,8 +169,8 @@ final class SimClient {
                         : StoreReader.QUERY;
                 node.offer(new Input.Read(
                         query, false, node.atEndOfTurn(got(node, attempt)), Runnable::run));
-            } else if (!node.offer(new Input.Propose(
-                    command, featureLevel, node.atEndOfTurn(written(node, attempt))))) {
+            } else if (!node.offer(
+                    new Input.Propose(command, node.atEndOfTurn(written(node, attempt))))) {
                 answer(node, () -> refused(attempt, Reason.BUSY, null));
             }
         }

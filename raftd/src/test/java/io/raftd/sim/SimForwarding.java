@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
 import io.raftd.etcd.ForwardingFixture;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
@@ -110,7 +109,6 @@ final class SimForwarding {
             }
             leader.offer(new Input.Propose(
                     request.getPut().getKey().toByteArray(),
-                    MvccCommand.LEVEL,
                     0,
                     request.getForwarded().getClient(),
                     request.getForwarded().getWaitedMs() * MILLISECOND,

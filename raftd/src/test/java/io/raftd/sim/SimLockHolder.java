@@ -13,7 +13,6 @@ import io.raftd.kv.command.CommandResult.Executed;
 import io.raftd.kv.command.CommandResult.Renewed;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.MvccCommand.Fenced;
 import io.raftd.kv.command.MvccCommand.Grant;
 import io.raftd.kv.command.MvccCommand.Renew;
@@ -76,8 +75,8 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         send(
                 leader == null ? world.anyNode(random) : leader,
                 reply -> command instanceof Renew
-                        ? Input.Propose.urgent(encoded, MvccCommand.LEVEL, reply)
-                        : new Input.Propose(encoded, MvccCommand.LEVEL, reply),
+                        ? Input.Propose.urgent(encoded, reply)
+                        : new Input.Propose(encoded, reply),
                 (StateMachine.Result result) -> (CommandResult) result,
                 answered);
     }

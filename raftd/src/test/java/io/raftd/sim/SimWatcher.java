@@ -82,7 +82,7 @@ final class SimWatcher {
         disconnect();
         SimNode node = world.anyNode(random);
         Incarnation process = node.process();
-        if (process == null || !process.services().store().totals().keepsHistory()) {
+        if (process == null || !process.services().store().reader().keepsHistory()) {
             return;
         }
         if (process.bounds().takeWatch(endpoint, bytes)) {

@@ -206,7 +206,7 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public List<Chore> expiries(long nowMs, long maxKeys) {
+    public List<byte[]> expiries(long nowMs, long maxKeys) {
         return store.expiries(nowMs, maxKeys);
     }
 
@@ -221,7 +221,7 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public List<Chore> upkeep(long nowMs, long maxStateBytes) {
+    public List<byte[]> upkeep(long nowMs, long maxStateBytes) {
         return store.upkeep(nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()));
     }
 

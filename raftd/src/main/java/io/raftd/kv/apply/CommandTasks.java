@@ -29,9 +29,9 @@ import io.raftd.kv.mvcc.LeaseAccess;
  */
 public record CommandTasks(KeySpace keys, Restores restores) {
     public Task<CommandResult> start(Command command) {
-        if (command.featureLevel() >= MvccCommand.LEVEL && !keys.keepsHistory()) {
+        if (command instanceof MvccCommand && !keys.keepsHistory()) {
             throw new IllegalStateException(
-                    "entry " + keys.index() + " needs feature level " + command.featureLevel());
+                    "entry " + keys.index() + " needs feature level " + MvccCommand.LEVEL);
         }
         return switch (command) {
             case Put put -> _ -> new KeyCommands(keys).put(put);

@@ -58,9 +58,4 @@ public record AccountChange(
     public AccountChange withSecret(byte[] other) {
         return new AccountChange(action, user, role, permission, other);
     }
-
-    @Override
-    public int featureLevel() {
-        return ACCOUNTS_LEVEL;
-    }
 }

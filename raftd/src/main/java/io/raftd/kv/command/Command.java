@@ -1,7 +1,5 @@
 package io.raftd.kv.command;
 
-import io.raftd.raft.model.Configuration;
-
 /**
  * A write to the key-value store. A command does not copy its byte arrays, so nobody may modify
  * them afterwards. The constructors throw IllegalArgumentException if the key is empty or too long.
@@ -15,11 +13,6 @@ public sealed interface Command
                 MvccCommand {
     /** The maximum key length. It is part of the log format. */
     int MAX_KEY_BYTES = 4096;
-
-    /** Returns the feature level that a cluster needs before this command may enter its log. */
-    default int featureLevel() {
-        return Configuration.FIRST_LEVEL;
-    }
 
     /** Sets the value of a key. */
     record Put(byte[] key, byte[] value) implements Command {

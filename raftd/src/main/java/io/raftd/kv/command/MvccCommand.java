@@ -1,15 +1,12 @@
 package io.raftd.kv.command;
 
-import io.raftd.raft.model.Snapshot;
-
 import java.util.List;
 
 /**
  * A command that needs the multi-version store, which keeps leases and a history: a transaction, or
  * a command on leases or on the history.
  *
- * <p>These commands need at least feature level {@value #LEVEL}. The constructors throw
- * IllegalArgumentException for arguments that are out of bounds.
+ * <p>The constructors throw IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface MvccCommand extends Command
         permits Transaction,
@@ -24,27 +21,14 @@ public sealed interface MvccCommand extends Command
                 MvccCommand.Compact,
                 MvccCommand.LimitHistory,
                 MvccCommand.TrimHistory {
+    /** The feature level at which the store starts its history. */
     int LEVEL = 2;
 
-    /** The feature level that a {@link Grant} with an owner needs. */
-    int OWNER_LEVEL = 3;
-
-    /** The feature level that {@link Confined} needs. */
-    int CONFINED_LEVEL = 4;
-
-    /** The highest {@link LimitHistory} below {@link #LARGE_HISTORY_LEVEL}. */
+    /** The size limit with which a history starts. */
     long SMALL_HISTORY_BYTES = 64L << 20;
-
-    /** The feature level that a larger history needs. */
-    int LARGE_HISTORY_LEVEL = 3;
 
     /** The maximum time to live (TTL) of a lease. etcd has the same limit. */
     long MAX_TTL_MS = 9_000_000_000_000L;
-
-    @Override
-    default int featureLevel() {
-        return LEVEL;
-    }
 
     /**
      * Runs a command only if the client still holds a lock. The client holds the lock if the lock's
@@ -53,11 +37,6 @@ public sealed interface MvccCommand extends Command
     record Fenced(byte[] key, long token, Command command) implements MvccCommand {
         public Fenced {
             Command.checkKey(key);
-        }
-
-        @Override
-        public int featureLevel() {
-            return Math.max(LEVEL, command.featureLevel());
         }
     }
 
@@ -69,11 +48,6 @@ public sealed interface MvccCommand extends Command
             implements MvccCommand {
         public Confined(byte[] prefix, List<Long> leases, Command command) {
             this(prefix, "", leases, command);
-        }
-
-        @Override
-        public int featureLevel() {
-            return Math.max(CONFINED_LEVEL, command.featureLevel());
         }
     }
 
@@ -92,11 +66,6 @@ public sealed interface MvccCommand extends Command
 
         public Grant(long id, long ttlMs) {
             this(id, ttlMs, new byte[0]);
-        }
-
-        @Override
-        public int featureLevel() {
-            return owner.length == 0 ? LEVEL : OWNER_LEVEL;
         }
     }
 
@@ -137,11 +106,6 @@ public sealed interface MvccCommand extends Command
         public Advance {
             RestoreStep.checkRevision(revision);
         }
-
-        @Override
-        public int featureLevel() {
-            return RestoreStep.IMPORT_LEVEL;
-        }
     }
 
     /** Removes all changes that are older than the given revision from the history. */
@@ -154,11 +118,6 @@ public sealed interface MvccCommand extends Command
                 throw new IllegalArgumentException(
                         "the history limit " + bytes + " is not positive");
             }
-        }
-
-        @Override
-        public int featureLevel() {
-            return bytes > SMALL_HISTORY_BYTES ? LARGE_HISTORY_LEVEL : LEVEL;
         }
     }
 
@@ -173,11 +132,5 @@ public sealed interface MvccCommand extends Command
      * Drops the changes before a revision. From then on, snapshots and the digest leave the changes
      * out.
      */
-    record TrimHistory(long revision) implements MvccCommand {
-
-        @Override
-        public int featureLevel() {
-            return Snapshot.SEPARATE_HISTORY_LEVEL;
-        }
-    }
+    record TrimHistory(long revision) implements MvccCommand {}
 }

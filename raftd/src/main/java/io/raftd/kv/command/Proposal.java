@@ -13,8 +13,6 @@ import java.util.Arrays;
  */
 public record Proposal(SessionStamp stamp, Command command, byte[] caller, long checkedAt) {
     static final byte[] NO_CALLER = {};
-    /** The feature level that a proposal with a caller needs. */
-    public static final int CALLER_LEVEL = 4;
 
     /** A longer name is cut. */
     static final int MAX_CALLER_BYTES = 255;
@@ -48,11 +46,6 @@ public record Proposal(SessionStamp stamp, Command command, byte[] caller, long 
         this(stamp, command, NO_CALLER);
     }
 
-    /** Returns the feature level that a cluster needs before this proposal may enter its log. */
-    public int featureLevel() {
-        return Math.max(
-                command.featureLevel(), caller.length == 0 && checkedAt == 0 ? 0 : CALLER_LEVEL);
-    }
     /**
      * Returns whether the command belongs to a client session. If so, the store executes the
      * command at most once, even if the client retries it.

@@ -57,13 +57,5 @@ public sealed interface QueryResult extends StateMachine.Answer {
             long historySinceMs,
             long historyShortUntilMs,
             long compacted)
-            implements QueryResult {
-        /**
-         * Returns whether the store keeps a history of changes. It keeps a history once the cluster
-         * has reached the feature level {@link MvccCommand#LEVEL}.
-         */
-        public boolean keepsHistory() {
-            return historyLimit > 0;
-        }
-    }
+            implements QueryResult {}
 }

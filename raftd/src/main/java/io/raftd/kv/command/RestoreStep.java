@@ -1,7 +1,6 @@
 package io.raftd.kv.command;
 
 import io.raftd.accounts.Accounts;
-import io.raftd.raft.model.Configuration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +70,6 @@ public sealed interface RestoreStep extends Command {
             return revision > 0;
         }
 
-        @Override
-        public int featureLevel() {
-            return isImport() ? IMPORT_LEVEL : Configuration.FIRST_LEVEL;
-        }
-
         public Begin {
             checkRevision(revision);
             if (items < 0 || bytes < 0) {
@@ -100,11 +94,6 @@ public sealed interface RestoreStep extends Command {
 
         public boolean isImport() {
             return !leases.isEmpty() || pairs.get(0).origin() != null;
-        }
-
-        @Override
-        public int featureLevel() {
-            return isImport() ? IMPORT_LEVEL : Configuration.FIRST_LEVEL;
         }
 
         public Batch {
@@ -135,11 +124,6 @@ public sealed interface RestoreStep extends Command {
     record Commit(UUID id, @Nullable Accounts accounts) implements RestoreStep {
         public Commit(UUID id) {
             this(id, null);
-        }
-
-        @Override
-        public int featureLevel() {
-            return accounts == null ? Configuration.FIRST_LEVEL : IMPORT_LEVEL;
         }
     }
 

@@ -106,6 +106,10 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.leases().term();
     }
 
+    /**
+     * Returns whether the store has applied the entry that starts its history, which a watch needs.
+     * That is a cluster's first entry, or the migration if an old release has stored the state.
+     */
     public boolean keepsHistory() {
         return keys.keepsHistory();
     }

@@ -36,32 +36,25 @@ public sealed interface Input {
     /**
      * A command for the replicated state machine.
      *
-     * @param featureLevel the feature level that all members must support to apply the command
      * @param visits how many keys the command visits, or 0 if its size bounds its work
      * @param client who takes turns with other clients, such as a connection
      * @param waitedNs how long the command has waited before, such as at the follower that has
      *     forwarded it. It keeps that lead over later commands.
      */
-    record Propose(
-            byte[] command,
-            int featureLevel,
-            long visits,
-            Object client,
-            long waitedNs,
-            Reply<Result> reply)
+    record Propose(byte[] command, long visits, Object client, long waitedNs, Reply<Result> reply)
             implements Request {
         private enum Shared {
             ORDINARY,
             URGENT
         }
 
-        public Propose(byte[] command, int featureLevel, Reply<Result> reply) {
-            this(command, featureLevel, 0, Shared.ORDINARY, 0, reply);
+        public Propose(byte[] command, Reply<Result> reply) {
+            this(command, 0, Shared.ORDINARY, 0, reply);
         }
 
         /** Creates a proposal that need not wait for its turn, such as a lease's renewal. */
-        public static Propose urgent(byte[] command, int featureLevel, Reply<Result> reply) {
-            return new Propose(command, featureLevel, 0, Shared.URGENT, 0, reply);
+        public static Propose urgent(byte[] command, Reply<Result> reply) {
+            return new Propose(command, 0, Shared.URGENT, 0, reply);
         }
 
         /** Returns the size of the log entry that will hold the command. */

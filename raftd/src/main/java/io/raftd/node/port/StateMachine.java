@@ -125,7 +125,7 @@ public interface StateMachine {
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member
      */
-    default List<Chore> upkeep(long nowMs, long maxStateBytes) {
+    default List<byte[]> upkeep(long nowMs, long maxStateBytes) {
         return List.of();
     }
 
@@ -136,7 +136,7 @@ public interface StateMachine {
      * @param maxKeys limits their keys, as far as one command allows. A lease counts as one at
      *     least.
      */
-    default List<Chore> expiries(long nowMs, long maxKeys) {
+    default List<byte[]> expiries(long nowMs, long maxKeys) {
         return List.of();
     }
 
@@ -156,9 +156,6 @@ public interface StateMachine {
         @Nullable
         Result next(byte[] command, long clusterTimeMs);
     }
-
-    /** A maintenance command, and the feature level that it needs. */
-    record Chore(byte[] command, int featureLevel) {}
 
     /**
      * Captures the current state in O(1). Another thread may serialize the view while this machine

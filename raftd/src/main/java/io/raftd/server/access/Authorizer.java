@@ -317,8 +317,7 @@ public final class Authorizer {
                 waits.add(new Wait(() -> false, () -> {}, () -> choosingKey = false));
             }
         };
-        choosingKey = inbox.offer(
-                new Input.Propose(CommandCodec.encode(proposal), proposal.featureLevel(), reply));
+        choosingKey = inbox.offer(new Input.Propose(CommandCodec.encode(proposal), reply));
     }
 
     /** Waits for a condition. Its time starts with the next turn, and anew as the node replays. */

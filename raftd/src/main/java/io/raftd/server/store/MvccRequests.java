@@ -227,8 +227,15 @@ public record MvccRequests(
         if (op.getRead().getFrom() < 0 || op.getWatch().getFrom() < 0) {
             throw new IllegalArgumentException("the revision is negative");
         }
+        StoreReader store = services.store().reader();
+        if ((op.hasEnable() || op.hasWatch()) && !store.keepsHistory()) {
+            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet"));
+            return;
+        }
         switch (op.getKindCase()) {
-            case ENABLE -> enable(arrival, request);
+            case ENABLE ->
+                arrival.answer(ClientResponse.written(
+                        new CommandResult.Written(store.revision(), false, 0)));
             case READ -> readChanges(arrival, op.getRead());
             case WATCH ->
                 arrival.answer(arrival.connection().watches().open(arrival.id(), op.getWatch()));
@@ -249,18 +256,6 @@ public record MvccRequests(
                             ? new CommandResult.Written(totals.revision(), false, 0)
                             : result);
         });
-    }
-
-    private void enable(Arrival arrival, Request request) {
-        QueryResult.Totals totals = services.store().totals();
-        if (totals.keepsHistory()) {
-            arrival.answer(
-                    ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));
-        } else {
-            // A leader starts the history before it takes this command. Expire is harmless,
-            // because it only revokes leases that are already overdue.
-            calls.propose(arrival, request, new MvccCommand.Expire());
-        }
     }
 
     private void readChanges(Arrival arrival, HistoryOp.Read read) {

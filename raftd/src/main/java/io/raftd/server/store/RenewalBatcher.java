@@ -77,7 +77,7 @@ public final class RenewalBatcher {
         inFlight++;
         byte[] command = CommandCodec.encode(
                 Proposal.checked(new MvccCommand.Renew(List.copyOf(batch.ids)), batch.checkedAt));
-        if (!inbox.offer(Input.Propose.urgent(command, MvccCommand.LEVEL, batch))) {
+        if (!inbox.offer(Input.Propose.urgent(command, batch))) {
             batch.refused(ClientRequest.STOPPED);
         }
     }

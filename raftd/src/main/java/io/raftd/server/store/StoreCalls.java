@@ -112,13 +112,7 @@ public record StoreCalls(
         RequestOrigin.Place place = arrival.connection().placeOf(request);
         pending.submit(
                 inbox,
-                new Input.Propose(
-                        encoded,
-                        proposal.featureLevel(),
-                        visits,
-                        place.client(),
-                        place.waitedNs(),
-                        pending));
+                new Input.Propose(encoded, visits, place.client(), place.waitedNs(), pending));
     }
 
     /** Answers with a page that is begun once the store is recent enough. */
