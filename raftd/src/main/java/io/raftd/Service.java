@@ -47,7 +47,6 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.OwnerOnly;
-import io.raftd.storage.file.SlowFiles;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.transport.Sockets;
@@ -172,13 +171,14 @@ final class Service {
         TlsMarker.update(config, disk);
         NativeLibraries.unpackInto(config.data());
         ignored.forEach(IgnoredSignals::handle);
-        DataFiles files =
-                faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
+        if (faults != null) {
+            disk.delayFsyncs(faults.fsyncDelayMs());
+        }
         writePid();
         try {
             Sockets sockets = openSockets();
             startMonitors(disk);
-            start(read(files), sockets);
+            start(read(disk), sockets);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);
@@ -254,8 +254,7 @@ final class Service {
             if (foreign != null) {
                 throw ExitException.usage(foreign);
             }
-            DiskFiles files =
-                    DiskFiles.open(config.data(), faults == null ? this::fsynced : ns -> {});
+            DiskFiles files = DiskFiles.open(config.data(), this::fsynced);
             List<Path> readable = OwnerOnly.tighten(config.data());
             if (!readable.isEmpty()) {
                 log.warn(DataPathProblem.readable(config.data(), readable.get(0)));

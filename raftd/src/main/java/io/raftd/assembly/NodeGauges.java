@@ -3,28 +3,20 @@ package io.raftd.assembly;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.node.Node;
-import io.raftd.node.port.Archive;
-import io.raftd.node.port.DiskPlan;
-import io.raftd.node.port.DiskPlans;
+import io.raftd.node.port.LinkStatus;
 import io.raftd.protocol.wire.Incident;
 import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Event;
-import io.raftd.raft.model.Member;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.admin.Gauges;
 import io.raftd.server.events.RecentTrouble;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.log.LogUsage;
-import io.raftd.text.LinkProblem;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerNetwork;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * This class is used on the event loop.
  */
 final class NodeGauges implements Gauges, Consumer<Event> {
-    private final DataDirectory storage;
+    private final DiskReport disk;
     private final PeerNetwork links;
     private final Histogram fsyncs;
     private final @Nullable Supplier<TlsStatus> tls;
@@ -62,7 +54,7 @@ final class NodeGauges implements Gauges, Consumer<Event> {
         this.clock = clock;
         startedAt = clock.nanoTime();
         this.node = node;
-        this.storage = storage;
+        disk = new DiskReport(storage);
         links = resources.network();
         fsyncs = resources.fsyncs();
         tls = resources.tls();
@@ -119,52 +111,18 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     }
 
     @Override
-    public long snapshotWrittenBytes() {
-        return storage.snapshotWrittenBytes();
+    public LinkStatus links() {
+        return links;
     }
 
     @Override
-    public Archive.@Nullable Usage archive() {
-        return storage.archive().usage();
+    public void describeDisk(Status.Builder status) {
+        disk.describe(status);
     }
 
     @Override
-    public long logBytes() {
-        LogUsage stats = storage.stats();
-        return stats == null ? 0 : stats.bytes();
-    }
-
-    @Override
-    public List<LogFile> logFiles() {
-        LogUsage stats = storage.stats();
-        if (stats == null) {
-            return List.of();
-        }
-        List<LogFile> files = new ArrayList<>();
-        stats.sealed().forEach(s -> files.add(file(s, true)));
-        files.add(file(stats.active(), false));
-        return files;
-    }
-
-    private static LogFile file(LogUsage.Segment s, boolean sealed) {
-        return new LogFile(s.file(), s.firstIndex(), s.lastIndex(), s.bytes(), sealed);
-    }
-
-    @Override
-    public long diskFreeBytes() {
-        LogUsage stats = storage.stats();
-        if (stats == null) {
-            return 0;
-        }
-        // The log's own figure is newer than any plan.
-        DiskPlans plans = storage.survey().plans();
-        DiskPlan tightest = plans.tightest();
-        return tightest.equals(plans.log()) ? stats.freeBytes() : tightest.freeBytes();
-    }
-
-    @Override
-    public DiskPlans diskPlans() {
-        return storage.stats() == null ? DiskPlans.UNMEASURED : storage.survey().plans();
+    public void describeDisk(LogStatsResult.Builder stats) {
+        disk.describe(stats);
     }
 
     @Override
@@ -175,11 +133,6 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     @Override
     public @Nullable Long writeP99Us() {
         return p99Us(writes);
-    }
-
-    @Override
-    public Map<ReplicaId, Long> roundTripsUs() {
-        return links.roundTripsUs();
     }
 
     @Override
@@ -207,38 +160,8 @@ final class NodeGauges implements Gauges, Consumer<Event> {
     }
 
     @Override
-    public List<Member> elsewhere() {
-        return links.elsewhere();
-    }
-
-    @Override
     public List<Incident> incidents() {
         return trouble.before(clock.wallTimeMs());
-    }
-
-    @Override
-    public List<String> joinAddresses() {
-        return links.joinAddresses();
-    }
-
-    @Override
-    public long downMs(ReplicaId peer) {
-        return links.downMs(peer);
-    }
-
-    @Override
-    public List<Member> connections() {
-        return links.connections();
-    }
-
-    @Override
-    public List<UUID> seedDisks() {
-        return links.seedDisks();
-    }
-
-    @Override
-    public Map<Member, LinkProblem> problems() {
-        return links.problems();
     }
 
     @Override

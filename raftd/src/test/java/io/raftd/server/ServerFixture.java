@@ -19,9 +19,8 @@ import io.raftd.names.MemberState;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
-import io.raftd.node.port.Archive;
-import io.raftd.node.port.DiskPlans;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.LinkStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -29,6 +28,7 @@ import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.JournalEvent;
+import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MessagesPage;
 import io.raftd.protocol.wire.Put;
@@ -285,7 +285,27 @@ final class ServerFixture {
         return null;
     }
 
-    private final class FixedGauges implements Gauges {
+    private final class FixedGauges implements Gauges, LinkStatus {
+        @Override
+        public LinkStatus links() {
+            return this;
+        }
+
+        @Override
+        public long downMs(ReplicaId peer) {
+            return 0;
+        }
+
+        @Override
+        public void describeDisk(Status.Builder status) {
+            status.setLogBytes(4096).setDiskFreeBytes(99).setSnapshotWrittenBytes(0);
+        }
+
+        @Override
+        public void describeDisk(LogStatsResult.Builder stats) {
+            stats.setLogBytes(4096).addSegmentsBuilder().setFile("log/1.log");
+        }
+
         @Override
         public long uptimeMs() {
             return 90_000;
@@ -329,36 +349,6 @@ final class ServerFixture {
         @Override
         public long wallTimeMs() {
             return System.currentTimeMillis();
-        }
-
-        @Override
-        public long snapshotWrittenBytes() {
-            return 0;
-        }
-
-        @Override
-        public Archive.@Nullable Usage archive() {
-            return null;
-        }
-
-        @Override
-        public long logBytes() {
-            return 4096;
-        }
-
-        @Override
-        public List<LogFile> logFiles() {
-            return List.of(new LogFile("log/1.log", 1, 20, 4096, false));
-        }
-
-        @Override
-        public long diskFreeBytes() {
-            return 99;
-        }
-
-        @Override
-        public DiskPlans diskPlans() {
-            return DiskPlans.UNMEASURED;
         }
 
         @Override

@@ -57,17 +57,8 @@ public final class LogRequests {
                 .setFirstIndex(log.firstIndex())
                 .setLastIndex(log.lastIndex())
                 .setCommitIndex(log.commitIndex())
-                .setAppliedIndex(log.appliedIndex())
-                .setLogBytes(report.gauges().logBytes());
-        DiskReport.of(report.gauges()).ifPresent(stats::setDiskUsage);
-        for (Gauges.LogFile file : report.gauges().logFiles()) {
-            stats.addSegmentsBuilder()
-                    .setFile(file.name())
-                    .setFirstIndex(file.firstIndex())
-                    .setLastIndex(file.lastIndex())
-                    .setBytes(file.bytes())
-                    .setSealed(file.sealed());
-        }
+                .setAppliedIndex(log.appliedIndex());
+        report.gauges().describeDisk(stats);
         return ClientResponse.of(Response.newBuilder().setLogStats(stats));
     }
 }

@@ -9,7 +9,6 @@ import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.LostFiles;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.autopilot.Task;
-import io.raftd.node.port.Archive;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.SnapshotWork;
 import io.raftd.protocol.Endpoint;
@@ -145,7 +144,7 @@ public final class StatusReport {
         if (now.cluster() != null) {
             status.setCluster(Uuids.bytes(now.cluster()));
         } else {
-            gauges.seedDisks().forEach(found -> status.addSeedDisks(Uuids.bytes(found)));
+            gauges.links().seedDisks().forEach(found -> status.addSeedDisks(Uuids.bytes(found)));
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
@@ -178,10 +177,10 @@ public final class StatusReport {
 
     private void addElsewhere(Status.Builder status, NodeStatus now) {
         Configuration c = now.membership().configuration();
-        for (Member peer : gauges.elsewhere()) {
+        for (Member peer : gauges.links().elsewhere()) {
             status.addElsewhere(ClientResponse.member(peer, isVoter(now, peer)));
             Member stored = c == null ? null : c.member(peer.replica());
-            if (stored != null && gauges.connections().contains(stored)) {
+            if (stored != null && gauges.links().connections().contains(stored)) {
                 status.addInPlace(Uuids.bytes(peer.replica().disk()));
             }
         }
@@ -426,17 +425,15 @@ public final class StatusReport {
     }
 
     private void measure(Status.Builder status) {
-        status.setLogBytes(gauges.logBytes())
-                .setDiskFreeBytes(gauges.diskFreeBytes())
-                .setSnapshotWrittenBytes(gauges.snapshotWrittenBytes())
-                .setOpsPerSecond(gauges.opsPerSecond())
+        status.setOpsPerSecond(gauges.opsPerSecond())
                 .setRequests(clients().totals().requests())
                 .setWallTimeMs(gauges.wallTimeMs())
                 .setUptimeMs(gauges.uptimeMs())
                 .setVersion(version)
-                .addAllJoin(gauges.joinAddresses())
+                .addAllJoin(gauges.links().joinAddresses())
                 .addAllJoiners(gauges.joiners());
-        gauges.problems()
+        gauges.links()
+                .problems()
                 .forEach((peer, problem) -> status.addProblems(problem.toString())
                         .addBrokenLinksBuilder()
                         .setDisk(Uuids.bytes(peer.replica().disk()))
@@ -444,22 +441,9 @@ public final class StatusReport {
                         .setNode(problem.peer())
                         .setKind(WireAdvice.encode(problem.kind()))
                         .setCause(problem.cause())
-                        .setDownMs(gauges.downMs(peer.replica())));
+                        .setDownMs(gauges.links().downMs(peer.replica())));
         housekeeping.backups().describe(status);
-        DiskReport.of(gauges)
-                .ifPresent(disk -> status.setDiskUsage(disk).setDiskFreeBytes(disk.getFreeBytes()));
-        Archive.Usage archive = gauges.archive();
-        if (archive != null) {
-            status.getArchiveBuilder()
-                    .setBaseIndex(archive.baseIndex())
-                    .setReachMs(archive.reachMs())
-                    .setWantedMs(archive.wantedMs())
-                    .setBytes(archive.bytes())
-                    .setRoomBytes(archive.roomBytes())
-                    .setDiskLimits(archive.diskLimits())
-                    .setLacksRoom(archive.lacksRoom())
-                    .setMountedApart(archive.mountedApart());
-        }
+        gauges.describeDisk(status);
         Long fsyncP99Us = gauges.fsyncP99Us();
         if (fsyncP99Us != null) {
             status.setForceP99Us(fsyncP99Us);
@@ -468,7 +452,8 @@ public final class StatusReport {
         if (writeP99Us != null) {
             status.setWriteP99Us(writeP99Us);
         }
-        gauges.roundTripsUs()
+        gauges.links()
+                .roundTripsUs()
                 .forEach((peer, us) ->
                         status.addRoundTripsBuilder().setNode(peer.node()).setUs(us));
     }

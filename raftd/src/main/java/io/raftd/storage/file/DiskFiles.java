@@ -28,8 +28,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,7 @@ public final class DiskFiles implements DataFiles {
     private LongConsumer onRead = bytes -> {};
     private AtomicBoolean fenced = new AtomicBoolean();
     private HiddenQuota quota;
+    private AtomicLong fsyncDelayMs = new AtomicLong();
 
     /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -324,11 +327,23 @@ public final class DiskFiles implements DataFiles {
         }
     }
 
+    /**
+     * Simulates a slow disk by adding a delay to each later fsync of a file. Any thread may change
+     * the delay. It does not affect the instances for other threads.
+     */
+    public void delayFsyncs(AtomicLong delayMs) {
+        fsyncDelayMs = delayMs;
+    }
+
     @Override
     public void fsync(String file) throws IOException {
         OpenFile f = opened(file);
         long start = System.nanoTime();
         taking(0, file, () -> f.channel.force(f.resized));
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(fsyncDelayMs.get());
+        for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
         fsynced.accept(System.nanoTime() - start);
         f.written = false;
         f.resized = false;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
-import io.raftd.storage.file.SlowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,31 +14,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that {@link SlowFiles} delays and measures fsyncs, except on the snapshot thread. */
-class SlowFilesTest {
+/** Tests that {@link DiskFiles} delays and measures fsyncs, except on the snapshot thread. */
+class FsyncDelayTest {
     private static final long DELAY_MS = 20;
 
     @TempDir
     Path dir;
 
     @Test
-    void delayIsAddedToTheTimeOfASlowDisk() throws IOException {
-        List<Long> fsynced = new ArrayList<>();
-        AtomicLong delay = new AtomicLong(DELAY_MS);
-        DataFiles slowDisk = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add);
-        try (DataFiles files = new SlowFiles(slowDisk, delay, fsynced::add)) {
-            files.create("f");
-            files.fsync("f");
-        }
-        assertThat(fsynced.get(1) - fsynced.get(0))
-                .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
-    }
-
-    @Test
     void measuredFsyncTimeIncludesDelay() throws IOException {
         List<Long> fsynced = new ArrayList<>();
         AtomicLong delay = new AtomicLong();
-        try (DataFiles files = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add)) {
+        try (DiskFiles files = DiskFiles.open(dir, fsynced::add)) {
+            files.delayFsyncs(delay);
             files.create("f");
             files.write("f", 0, ByteBuffer.wrap(new byte[] {1}));
             files.fsync("f");
