@@ -100,10 +100,8 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the size of each of the three buffers for the history of changes to keys. The first
-     * buffer holds the newest changes, and the second caches changes that were read back from disk.
-     * The third caches events that are ready to be sent, so that watchers of the same keys can
-     * share them.
+     * Returns the size of each of three buffers for the history: for the newest changes, for those
+     * read back from disk, and for events that watchers of the same keys share.
      */
     public long historyBuffer() {
         return Math.min(4 * MIB, heap / 128);
@@ -221,10 +219,8 @@ public record MemoryPlan(long heap, long stored) {
     }
 
     /**
-     * Returns the assignment of an environment variable, such as {@code RAFTD_JAVA_OPTS=-Xmx1024m},
-     * that gives a node enough heap for a state of {@code stateBytes}. It asks for about a
-     * thirtieth more than {@link #heapFor}, because with some garbage collectors the usable heap is
-     * that much smaller than -Xmx.
+     * Returns a setting such as {@code RAFTD_JAVA_OPTS=-Xmx1024m} that suffices for a state. It is
+     * a thirtieth above {@link #heapFor}, because some collectors leave that much of -Xmx unusable.
      */
     public static String settingFor(long stateBytes) {
         return "RAFTD_JAVA_OPTS=-Xmx" + (heapFor(stateBytes) / 29 * 30 / MIB + 1) + "m";

@@ -154,7 +154,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public void checkFiles() {
-        keys.history().check();
+        keys.retention().check();
     }
 
     /**
@@ -292,13 +292,13 @@ public final class KeyValueStore implements StateMachine {
                     sessions.record(stamp, result);
                 }
             }
-            return keys.endRevision(quota) && keys.history().reclaim(quota) ? result : null;
+            return keys.endRevision(quota) && keys.retention().reclaim(quota) ? result : null;
         }
     }
 
     @Override
     public boolean needsMigration() {
-        return !keys.history().mayBorrow() || keys.history().hasLedger();
+        return !keys.history().mayBorrow() || keys.retention().hasLedger();
     }
 
     /**
@@ -311,8 +311,8 @@ public final class KeyValueStore implements StateMachine {
         if (!history.mayBorrow()) {
             return List.of();
         }
-        MvccCommand due = history.hasLedger()
-                ? new MvccCommand.TrimHistory(history.oldest())
+        MvccCommand due = history.retention().hasLedger()
+                ? new MvccCommand.TrimHistory(history.retention().oldest())
                 : policy.command(history, nowMs, maxStateBytes);
         return due == null ? List.of() : List.of(encode(due));
     }
@@ -407,7 +407,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public long storedBytes() {
-        long changes = keys.history().hasLedger() ? keys.history().bytes() : 0;
+        long changes = keys.retention().hasLedger() ? keys.history().bytes() : 0;
         return reservedBytes()
                 - keys.table().bytes()
                 + StateCodec.itemBytes(keys.table())

@@ -224,7 +224,7 @@ final class StateLoader implements StateReader.Sink {
                         read.revision());
         KeySpace loaded = new KeySpace(
                 table, leases, changes, restored == null ? 0 : restored.before(), read.revision());
-        changes.forbidResumingBefore(afterLastReplacement(loaded));
+        changes.retention().forbidResumingBefore(afterLastReplacement(loaded));
         loaded.advance(read.appliedIndex(), read.clusterTimeMs());
         loaded.setAccounts(accounts);
         return new KeyValueStore(

@@ -139,7 +139,7 @@ class BorrowedValuesTest extends HistoryModel {
         overwrite(count, 1200 / count, 2048);
         node.finishJobs();
         history().limitHeap(() -> 160_000);
-        history().check();
+        history().retention().check();
         node.finishJobs();
         assertThat(verify(node)).isEqualTo(revision - kept + 1);
         assertThat(node.warnings).isEmpty();

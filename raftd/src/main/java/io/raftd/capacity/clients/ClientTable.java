@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Keeps a {@link ClientMeter}, which counts requests and bytes, for each client of a node. A client
- * is identified by its authenticated name and the host from which it connects. When the table is
- * full, a new client replaces the least recently seen client that has no connection. If every
- * client in the table is connected, all further clients share one meter.
+ * Keeps a {@link ClientMeter} for each client of a node. A client is identified by its
+ * authenticated name and the host from which it connects. When the table is full, a new client
+ * replaces the least recently seen client that has no connection. If every client in the table is
+ * connected, all further clients share one meter.
  */
 public final class ClientTable {
     static final int CAPACITY = 1024;
@@ -47,9 +47,8 @@ public final class ClientTable {
     }
 
     /**
-     * Returns the meter of a caller, and creates it if the caller is new. If the caller is another
-     * member of the cluster that forwards its clients' writes, it gets an {@link #unlisted} meter,
-     * because that member has already counted those writes.
+     * Returns the meter of a caller. A member that forwards its clients' writes gets an
+     * {@link #unlisted} one, because it has already counted them.
      */
     public ClientMeter of(Caller caller) {
         if (caller.credentials().forwards()) {

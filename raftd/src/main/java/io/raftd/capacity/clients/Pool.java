@@ -17,9 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A limited resource, such as memory or connections, that the clients of a node share so that none
- * of them can take all of it. Each connection takes and releases its part through an
- * {@link Account}.
+ * A limited resource that clients share through {@link Account}s, so that none can take all of it.
  *
  * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
  * Instead, whoever holds much must leave some free. A connection may take more only if what it
@@ -48,10 +46,8 @@ public final class Pool {
     private static final int CERTIFICATE_TO_FREE = 7;
 
     /**
-     * How many times as many connections a host must have as a new connection's host before it has
-     * to give up a place. When the places run out, the host with the most connections loses one
-     * only if it has more than {@code MOST_TO_NEWCOMER * n + 1}, where n is the number that the new
-     * connection's host has.
+     * The host with the most connections gives up a place only if it has more than
+     * {@code MOST_TO_NEWCOMER * n + 1}, where the host of the new connection has n.
      */
     private static final int MOST_TO_NEWCOMER = 8;
 
@@ -74,9 +70,8 @@ public final class Pool {
     private long refusals;
 
     /**
-     * How much of the pool one client holds over all of its connections. All connections with the
-     * same certificate, or logged in as the same user, belong to one client. Connections with
-     * neither a certificate nor a user count as one client per host.
+     * What one client holds over all of its connections. A client is a user, or else a certificate,
+     * or else a host.
      */
     private static final class Client {
         long used;
@@ -105,11 +100,9 @@ public final class Pool {
     }
 
     /**
-     * Returns how much of the resource may now be in use in total. Normally that is the planned
-     * limit, which {@link #limits} supplies. But the planned limit can fall while much is in use.
-     * The result then follows it only as clients release what they hold, and keeps some space free
-     * meanwhile. Otherwise long-lived calls such as watches would fill the smaller pool and lock
-     * everybody else out.
+     * Returns how much may now be in use in total. If the planned limit falls while much is in use,
+     * this one follows only as clients release what they hold, and keeps some space free meanwhile.
+     * Otherwise long-lived calls such as watches would lock everybody else out.
      */
     public long limit() {
         long planned = limits.getAsLong();
@@ -218,10 +211,8 @@ public final class Pool {
         }
 
         /**
-         * Attributes this account to the user as whom {@code caller} is logged in, if any. What the
-         * account holds, and what it takes later, then counts towards that user's total instead of
-         * that of the connection's certificate or host. If the user is an admin, the account may
-         * also use the pool's reserve.
+         * Counts this account towards the user as whom {@code caller} is logged in, if any, instead
+         * of its certificate or host. An admin's account may also use the reserve.
          */
         public void assignTo(Caller caller) {
             if (writes != null) {
@@ -267,9 +258,8 @@ public final class Pool {
         }
 
         /**
-         * Returns how much this account's {@link Client} holds over all of its connections, in
-         * accounts of the same kind as this one. There are two kinds: accounts for pending writes,
-         * and accounts for everything else.
+         * Returns what this {@link Client} holds in accounts of this kind: for writes, or for the
+         * rest.
          */
         private long sameKindOfClient() {
             Client client = clients.get(who);
@@ -304,15 +294,12 @@ public final class Pool {
         }
 
         /**
-         * Chooses the connection to close so that this account gets a place, or returns null if
-         * none should be closed. The method first finds the host with the most connections. Among
-         * the clients on that host, it picks the client with the most connections on all hosts
-         * together. It returns the account of that client's newest connection on the host. If the
-         * client leaks connections, its older ones may date from before the leak and still be in
-         * use.
+         * Chooses the connection to close so that this account gets a place. On the host with the
+         * most connections, it takes the client with the most on all hosts, and of that one the
+         * newest connection, because older ones may date from before a leak and still be in use.
          *
-         * <p>It returns null unless this account's host has far fewer connections than the host
-         * with the most. Otherwise this account's host may itself be the one that leaks.
+         * <p>It returns null unless this account's host has far fewer connections. Otherwise that
+         * host may itself be the one that leaks.
          */
         private @Nullable Account victim() {
             Deque<Account> most = mostPlaces();

@@ -9,9 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The limited resources that the clients of one node share. Each {@link Pool} is one resource, of
- * which no single client can take everything. The node serves two client protocols, its own and
- * etcd's API, and the clients of both use the same pools.
+ * The pools of one node. The clients of raftd's own protocol and of etcd's API share them.
  *
  * @param requests the memory for unanswered requests and open streams
  * @param answerBytes how many bytes of unsent answers each protocol may hold
@@ -30,10 +28,8 @@ public record Pools(
     private static final int WATCH_BYTES = 512;
 
     /**
-     * Returns pools whose limits follow the node's current division of its heap. The pools call
-     * {@code plan} whenever they need a limit, so they shrink and grow when the plan changes.
-     * {@code connections} is the configured limit of client connections, and applies unless the
-     * plan allows fewer.
+     * Returns pools whose limits shrink and grow with {@code plan}. The configured limit of
+     * {@code connections} applies unless the plan allows fewer.
      */
     public static Pools of(Supplier<MemoryPlan> plan, int connections, boolean tls) {
         return new Pools(

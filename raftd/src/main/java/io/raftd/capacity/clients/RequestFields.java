@@ -25,11 +25,7 @@ public final class RequestFields {
     /** The bytes of heap that are charged for each field, in addition to its encoded length. */
     public static final int FIELD_BYTES = 128;
 
-    /**
-     * The length in bytes up to which {@link #count} does not look into a request. The node charges
-     * a fixed amount of heap for every request, and that amount is enough for the fields of so
-     * short a request.
-     */
+    /** The length up to which the fixed charge for every request also covers its fields. */
     private static final int SHORT_BYTES = 96;
 
     private RequestFields() {}

@@ -27,9 +27,8 @@ public final class AdmissionWindow {
     private long horizon;
 
     /**
-     * The total cost of the recently finished work, as of the time {@link #finishedAt}. Older work
-     * counts less and less, so that at a steady rate the total equals the work that is finished in
-     * one horizon.
+     * The cost of the recently finished work, as of {@link #finishedAt}. It decays, so that at a
+     * steady rate it equals the work of one horizon.
      */
     private double finished;
 
@@ -47,17 +46,15 @@ public final class AdmissionWindow {
     }
 
     /**
-     * Returns the size of the window: the total cost of the work that may be in progress. The
-     * caller admits another piece of work whenever less than this is in progress, so the last piece
-     * may take the total beyond the window.
+     * Returns the size of the window. The caller admits work while less than this is in progress,
+     * so the last piece may exceed it.
      */
     public long size(long now) {
         return Math.max(LEAST, (long) recent(now));
     }
 
     /**
-     * Records that a piece of work has finished. If its cost exceeds the current size of the
-     * window, only that size is counted, because a single huge piece says little about the
+     * Records finished work, but at most a window, because one huge piece says little about the
      * sustained rate.
      */
     public void finished(long cost, long now) {

@@ -47,8 +47,7 @@ public final class FairQueue<T> {
     private final Map<Long, Group> bySize = new TreeMap<>();
 
     /**
-     * The queue's virtual clock, which advances with the cost that is served instead of with time.
-     * Its value is the total cost that the queue would have served from one group by now, if that
+     * A virtual clock: the cost that the queue would have served from one group by now, if that
      * group had always had items waiting.
      */
     private long share;
@@ -199,9 +198,8 @@ public final class FairQueue<T> {
     }
 
     /**
-     * Updates {@link #byAge} and {@link #bySize} after a client's first item has changed from
-     * {@code former} to {@code next}. If {@code next} is null, the client has no items left and is
-     * forgotten.
+     * Updates {@link #byAge} and {@link #bySize} after a client's first item has changed. A client
+     * without a {@code next} one is forgotten.
      */
     private void replace(Item former, @Nullable Item next) {
         if (next == null) {

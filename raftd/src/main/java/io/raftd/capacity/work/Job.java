@@ -7,13 +7,11 @@ package io.raftd.capacity.work;
 @FunctionalInterface
 public interface Job {
     /**
-     * Runs one slice: works until the job is done or has used up {@code quota}, the amount of work
-     * that this slice may do. Returns true if the job wants another slice.
+     * Works until the job is done or has used up its budget. Returns true if it wants another
+     * slice.
      *
-     * <p>A job can wait for something, such as a read from disk, in two ways. It can return false,
-     * and rely on the code that submitted it to submit it again when the wait is over. Or it can
-     * pass a {@link Signal} to {@link Quota#await} and return true. The job then runs again when
-     * that signal fires.
+     * <p>To wait, a job either calls {@link Quota#await} and returns true, or returns false and has
+     * itself submitted again later.
      */
     boolean run(Quota quota);
 }

@@ -5,18 +5,12 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * The queue of one client's jobs on the event loop. A {@link Job} is a task, such as a large read,
- * that does a little work in each run. The {@link Scheduler} runs each lane for a short
- * <i>slice</i> at a time, in which the lane's jobs take turns. Because the scheduler shares the
- * loop among lanes and not among jobs, a client gains nothing by having many jobs.
- *
- * <p>Work is measured in the unit of {@link Quota}, which is the cost of encoding one byte.
+ * The queue of one client's jobs, which take turns within the lane's slices. The {@link Scheduler}
+ * shares the loop among lanes, so a client gains nothing by having many jobs.
  */
 public final class Lane implements Executor {
     /**
-     * The work that is counted for each run of a job, in addition to the work that the job itself
-     * reports. This fixed cost bounds the number of runs in one iteration of the event loop, even
-     * if the jobs do almost nothing.
+     * The fixed cost of each run of a job, which bounds the runs in a turn even if they do nothing.
      */
     private static final int SLICE_COST = 4 * Quota.KEY;
 
@@ -55,11 +49,9 @@ public final class Lane implements Executor {
     }
 
     /**
-     * Runs a job at once, with the work that is left of this lane's current slice, and queues the
-     * job only if it does not finish. Use this instead of {@link #submit} for a job that is usually
-     * short. A queued job might have to wait for a later iteration of the event loop, and would
-     * hold its memory until then. A read would also keep the data alive that is overwritten
-     * meanwhile.
+     * Runs a job at once in the rest of this lane's slice, and queues it only if it does not
+     * finish. Use this for a job that is usually short. While it waited for a later turn, it would
+     * hold its memory, and a read would keep overwritten data alive.
      */
     public void continueWith(Job job) {
         if (job.run(quota)) {

@@ -32,9 +32,8 @@ public final class MemorySemaphore {
     }
 
     /**
-     * Takes {@code bytes} from the budget as soon as they are free and all earlier requests have
-     * been served, and then runs {@code granted}. That may happen within this call, which never
-     * blocks. A request for more than the whole budget is granted once no other memory is in use.
+     * Takes {@code bytes} in the order of requests, and then runs {@code granted}, possibly within
+     * this call. A request for more than the whole budget waits until no memory is in use.
      */
     public void await(long bytes, Runnable granted) {
         waiters.add(new Waiter(bytes, granted));

@@ -3,10 +3,8 @@ package io.raftd.capacity.work;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The amount of work that a job may still do before it must give the event loop back. A <i>job</i>
- * is a long task, such as a large read, that runs on the event loop in short parts called
- * <i>slices</i>. The unit of work is the cost of encoding one byte. A job checks the quota between
- * two items, such as keys, so it exceeds the quota by at most one item.
+ * The work that a job may still do in its slice. The unit is the cost of encoding one byte. A job
+ * checks its budget between two items, such as keys, so it exceeds it by at most one item.
  */
 public final class Quota {
     /** The work of visiting one key, not counting the bytes of the key and its value. */
@@ -32,19 +30,14 @@ public final class Quota {
         return left <= 0 || awaited != null;
     }
 
-    /**
-     * Ends the slice, because the job cannot go on until {@code signal} fires. The method does not
-     * block. It makes {@link #isUsedUp} true, so that the job returns, and notes the signal so that
-     * the job can be run again when it fires.
-     */
+    /** Ends the slice without blocking. The job runs again when {@code signal} fires. */
     public void await(Signal signal) {
         awaited = signal;
     }
 
     /**
-     * Ends the slice because the job must wait, but names no signal that will wake the job. Use it
-     * only for work that the event loop tries again anyway after each message, request or other
-     * input, such as applying a Raft log entry.
+     * Ends the slice without naming what to wait for. Use it only for work that the event loop
+     * tries again after each input anyway, such as applying a log entry.
      */
     public void suspend() {
         await(new Signal());

@@ -4,14 +4,11 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs the jobs of all clients, a bounded amount in each <i>turn</i> (iteration) of the event loop.
- * A {@link Job} is a task, such as a large read, that does a little work in each run. Each client
- * queues its jobs in its own {@link Lane}.
+ * Runs the lanes of all clients, a bounded amount in each turn.
  *
- * <p>The lanes that have work left run in rotation, for one {@link #SLICE} each. A lane that was
- * idle does not queue behind them: lanes that have just got work have priority for the first half
- * of each turn. A small read, or a single event for a watch, is therefore served at once, however
- * many large reads are in progress.
+ * <p>The lanes that have work left run in rotation, for one {@link #SLICE} each. Lanes that have
+ * just got work have priority for the first half of each turn, so a small read is served at once,
+ * however many large ones are in progress.
  */
 public final class Scheduler {
     /**
@@ -28,10 +25,7 @@ public final class Scheduler {
     private final ArrayDeque<Lane> busy = new ArrayDeque<>();
 
     /**
-     * Creates a scheduler.
-     *
-     * @param requestTurn is called when an idle lane gets work, so that the event loop calls
-     *     {@link #runTurn} soon
+     * {@code requestTurn} runs when an idle lane gets work, so that {@link #runTurn} follows soon.
      */
     public Scheduler(Runnable requestTurn) {
         this.requestTurn = requestTurn;
@@ -43,9 +37,8 @@ public final class Scheduler {
     }
 
     /**
-     * Returns a lane whose jobs run only while {@code ready} returns true, for example while the
-     * client's socket can take more data. The caller must call {@link Lane#resume} whenever
-     * {@code ready} may have turned from false to true.
+     * Returns a lane that runs only while it is {@code ready}, for example while its socket takes
+     * more data. Call {@link Lane#resume} whenever it may have become ready.
      */
     public Lane lane(BooleanSupplier ready) {
         return new Lane(this, ready);
@@ -64,9 +57,8 @@ public final class Scheduler {
     }
 
     /**
-     * Runs jobs for one turn, and returns how much work they did, in the unit of {@link Quota}. If
-     * {@link #hasWork} is still true afterwards, the event loop must call this again as soon as it
-     * has served its sockets.
+     * Runs jobs for one turn, and returns how much work they did. If {@link #hasWork} is still
+     * true, the event loop must call this again as soon as it has served its sockets.
      */
     public long runTurn() {
         long done = 0;

@@ -49,12 +49,12 @@ public record CommandTasks(KeySpace keys, Restores restores) {
             case Compact(long revision) -> _ -> compact(revision);
             case MvccCommand.TrimHistory(long revision) ->
                 _ -> {
-                    keys.history().trim(Math.min(revision, keys.revision()));
+                    keys.retention().trim(Math.min(revision, keys.revision()));
                     return new Written(keys.revision(), false, 0);
                 };
             case LimitHistory(long bytes) ->
                 _ -> {
-                    keys.history().setLimit(bytes);
+                    keys.retention().setLimit(bytes);
                     return new Written(keys.revision(), false, 0);
                 };
             case AccountChange change ->
@@ -97,7 +97,7 @@ public record CommandTasks(KeySpace keys, Restores restores) {
         boolean reached = keys.revision() >= revision;
         // A longer jump stands for the changes of another store, which a watch would miss.
         if (revision == keys.revision() + 1) {
-            keys.history().noteEmpty(revision);
+            keys.retention().noteEmpty(revision);
         }
         if (!reached) {
             keys.skipTo(revision);
@@ -108,13 +108,13 @@ public record CommandTasks(KeySpace keys, Restores restores) {
     private CommandResult compact(long revision) {
         if (revision <= keys.oldestRevision()) {
             // If a trim came first, the client is still told that it has compacted.
-            keys.history().forbidResumingBefore(revision);
+            keys.retention().forbidResumingBefore(revision);
             return new Declined(Cause.COMPACTED, keys.oldestRevision());
         }
         if (revision > keys.revision()) {
             return new Declined(Cause.FUTURE_REVISION, keys.revision());
         }
-        keys.history().compact(revision);
+        keys.retention().compact(revision);
         return new Written(keys.revision(), false, 0);
     }
 }

@@ -27,8 +27,8 @@ public record Queries(KeySpace keys, HistoryPolicy policy) {
                 keys.leases().expired(),
                 keys.table().locks(),
                 keys.table().lockWaiters(),
-                keys.history().oldestMs(keys.nowMs()),
+                keys.retention().oldestMs(keys.nowMs()),
                 policy.shortUntilMs(keys.history()),
-                keys.history().compacted());
+                keys.retention().compacted());
     }
 }

@@ -12,18 +12,13 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the values that some keys had at a past revision, by searching the history of changes.
- * Below, "the revision" always means that past revision. Each change records the key's value before
- * it (the <i>old value</i>) and after it. So the answer for a key is the old value in the key's
- * first change after the revision.
+ * Finds the values that some keys had at a past revision, called "the revision" below. The answer
+ * for a key is the old value in its first change after the revision.
  *
- * <p>Each change records the position (the byte offset in the history) of the same key's previous
- * change. So the changes of a key form a <i>chain</i>, which the search follows backwards from the
- * newest. A key that is written often has a long chain, but then the wanted change usually comes
- * soon after the revision. So for a long chain, the search also reads all changes forwards from the
- * revision, and uses whichever direction finds the change first.
- *
- * <p>Only one thread at a time may use a search.
+ * <p>The search follows each key's chain backwards. A key that is written often has a long chain,
+ * but then the wanted change usually comes soon after the revision. So for a long chain, the search
+ * also reads forwards from the revision, and uses whichever direction finds the change first. Only
+ * one thread at a time may use a search.
  */
 final class ChainSearch {
     /**
@@ -56,11 +51,7 @@ final class ChainSearch {
     private final List<Wanted> wanted = new ArrayList<>();
     private final Map<ByteBuffer, Wanted> byKey = new HashMap<>();
 
-    /**
-     * The keys whose chains are still being followed, ordered by {@link Wanted#next} with the
-     * highest position first. In that order, the search passes backwards through the history only
-     * once for all keys.
-     */
+    /** The chains still to follow, highest position first, so that one backward pass serves all. */
     private final PriorityQueue<Wanted> chains =
             new PriorityQueue<>((a, b) -> Long.compare(b.next, a.next));
 
@@ -102,12 +93,9 @@ final class ChainSearch {
     }
 
     /**
-     * Prepares a search for the values that keys had at {@code revision}.
+     * Prepares a search at {@code revision}.
      *
-     * @param base the key-value store's revision just before it was last restored from a backup, or
-     *     0. The revisions in a key's metadata ({@link Cell}) are relative: the real revision is
-     *     {@code base} plus the stored one.
-     * @param start the position of the first change after {@code revision}, or of an earlier change
+     * @param start the position of the first change after the revision, or of an earlier change
      */
     ChainSearch(long revision, long base, long start, long maxValueBytes) {
         this.maxValueBytes = maxValueBytes;
@@ -140,16 +128,11 @@ final class ChainSearch {
     }
 
     /**
-     * Continues the search for all added keys, and then loads the answer for the key
-     * {@code needed}. The method returns early if it uses up {@code quota}, the amount of work that
-     * it may do in this call. {@code needed.loaded} is then still false, and the caller must call
-     * it again.
+     * Continues the search for all added keys, and then loads the answer for {@code needed}. If the
+     * budget runs out first, {@code needed.loaded} stays false, and the caller must call again.
      *
-     * <p>The method also loads the answers for the keys that were added after {@code needed}, until
-     * the loaded values exceed {@link #maxValueBytes}. It releases the answers for all other keys.
-     *
-     * @param sequential reads changes in large blocks, and is used for reading forwards
-     * @param scattered reads the same changes in small blocks, and is used for following chains
+     * <p>It also loads the answers for the keys that were added after {@code needed}, up to
+     * {@link #maxValueBytes}, and releases all other answers.
      */
     void run(Wanted needed, ChangeSource sequential, ChangeSource scattered, Quota quota)
             throws UnreadableChange {

@@ -11,9 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the recorded changes (puts and deletions) of a key-value store, oldest first. Call
- * {@link #advance} to reach the first change. The cursor is valid only until the next write to the
- * store.
+ * Iterates over the changes, oldest first. Call {@link #advance} to reach the first one. The cursor
+ * is valid only until the next write to the store.
  */
 public final class ChangeCursor {
     private final ChangeLog log;
@@ -32,11 +31,7 @@ public final class ChangeCursor {
      * Creates a cursor that starts after the first {@code skip} changes of revision {@code from},
      * and ends with revision {@code through}.
      *
-     * @param base the store's revision just before it was last restored from a backup, or 0. The
-     *     create and mod revision in a key's metadata are stored relative to {@code base}, so the
-     *     cursor adds {@code base} to both. {@code from} and {@code through} are not relative.
-     * @param withPrevious the keys for which {@link #change} also returns the key's value and
-     *     metadata from before the change, or null for none
+     * @param withPrevious the keys for which {@link #change} also returns the old cell, or null
      */
     public ChangeCursor(
             History history,
@@ -58,15 +53,7 @@ public final class ChangeCursor {
         nextChunk = Math.max(later - 1, log.chunkOf(from));
     }
 
-    /**
-     * Moves to the next change and returns true. Returns false if there are no more changes, or if
-     * the next change must first be read from disk. {@link #isInterrupted} is true only in the
-     * second case.
-     *
-     * @param quota the caller's budget of work for its current run on the event loop. If a read
-     *     from disk is needed, the cursor calls {@link Quota#await}, which asks the loop to run the
-     *     caller again when the read is done.
-     */
+    /** Moves to the next change. Returns false at the end, or if it {@link #isInterrupted}. */
     public boolean advance(Quota quota) {
         while (next == changes.size()) {
             if (nextChunk == log.chunks().size()
@@ -90,10 +77,8 @@ public final class ChangeCursor {
     }
 
     /**
-     * Returns whether {@link #advance} stopped because the next change must first be read from
-     * disk. That read has then been started, and the event loop runs the caller of {@code advance}
-     * again when the read is done. The caller must then create a new cursor, because the store may
-     * have been written to meanwhile.
+     * Returns whether {@link #advance} stopped to wait for the disk. When the caller runs again, it
+     * must create a new cursor, because the store may have been written to meanwhile.
      */
     public boolean isInterrupted() {
         return interrupted;

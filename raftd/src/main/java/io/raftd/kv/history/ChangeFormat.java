@@ -9,11 +9,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encodings of a {@link RecordedChange}, which is one put or deletion of a key. The files of
- * the <i>history</i> hold such changes one after the other. Each stored change begins and ends with
- * the same four-byte <i>frame</i>, which gives its format and length. So formats can be mixed in
- * one file, and the files can be read in either direction. The numbers in parentheses are sizes in
- * bytes:
+ * The encodings of a {@link RecordedChange}. Each stored change begins and ends with the same
+ * four-byte <i>frame</i>, which gives its format and length. So formats can be mixed in one file,
+ * and the files can be read in either direction. The numbers in parentheses are sizes in bytes:
  *
  * <pre>
  *   change = frame(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
@@ -22,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  *   cell   = -1(4) | length(4) value create revision(8) mod revision(8) version(8) lease(8)
  * </pre>
  *
- * <p>A <i>cell</i> is the key's value and metadata, or -1 if the key does not exist. The first cell
- * describes the key before the change, and the second cell after it. The <i>index</i> is the number
- * of earlier changes in the same revision, and the <i>log index</i> identifies the Raft log entry
- * that made the change.
+ * <p>A cell is -1 if the key does not exist. The old cell comes before the new one. The
+ * <i>index</i> is the number of earlier changes in the same revision, and the <i>log index</i>
+ * identifies the Raft log entry that made the change.
  *
  * <p>The <i>distance</i> is the number of bytes back to the key's previous change, or 0 if there is
  * none or it is unknown. Because the distance is relative, the encoded bytes are valid at any
@@ -205,11 +202,8 @@ enum ChangeFormat {
     }
 
     /**
-     * Decodes the rest of a cell whose length field has already been read. Returns null if
-     * {@code valueBytes} is {@link #ABSENT}, which means that the key does not exist. A
-     * {@link Cell} also has a hash of its content and the offset of its key's last change. No
-     * reader of the history needs those two fields, so they are not stored and get dummy values
-     * here.
+     * Decodes the rest of a cell after its length field, or returns null for {@link #ABSENT}. No
+     * reader needs the cell's hash and position, so they are not stored and get dummy values.
      */
     private @Nullable Cell cell(ByteBuffer in, int valueBytes) {
         return valueBytes == ABSENT

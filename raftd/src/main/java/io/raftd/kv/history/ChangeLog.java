@@ -14,19 +14,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The <i>history</i> that this node has: the list of recent changes (puts and deletions) to the
- * keys of the key-value store, oldest first. A change is addressed by its <i>position</i>, which is
- * its byte offset in the history's files. Consecutive changes are grouped into {@link Chunk}s,
- * which are written, read and dropped together.
- *
- * <p>The newest chunks, and all chunks that are not written yet, also have their changes in the
- * heap. The heap that is planned for those changes is the <i>buffer for new changes</i>. A change
- * is never modified once it is added, so readers can share it without copying it.
- *
- * <p>A change records the key's old and new value. To save space, a change may <i>borrow</i> its
- * old value: the files then have that value only in the key's previous change, the <i>lender</i>.
- * So an old chunk may have to stay in the files although nobody asks for its revisions. And if a
- * chunk is lost, the later changes that borrow from it can no longer be read from the files either.
+ * The changes that this node has, in chunks, oldest first. The newest chunks, and all that are not
+ * written yet, also have their changes in the heap. A change is never modified once it is added, so
+ * readers can share it without copying it.
  */
 final class ChangeLog {
     final HistorySpace space;
@@ -40,19 +30,10 @@ final class ChangeLog {
 
     private long recentBytes;
 
-    /**
-     * How many of the {@link #recentBytes} are taken by outdated pages (nodes) of the store's
-     * copy-on-write tree of keys. A chunk that only deletes keys may be kept in the compact form
-     * {@link Deletions}. That form points to the deleted values in the tree's old pages instead of
-     * copying them, and so keeps those pages from being garbage collected.
-     */
+    /** How many of the {@link #recentBytes} are old pages that {@link Deletions} keep alive. */
     private long sharedBytes;
 
-    /**
-     * The store's tree of all keys as it was before the revision that is now being applied. It is
-     * set only during a revision that is so large that it is applied in several steps, and is null
-     * otherwise. {@link #pack} looks up the deleted values in it.
-     */
+    /** The store's keys before the large revision that is being applied, for {@link #pack}. */
     private @Nullable KeyTree beforeRevision;
 
     private @Nullable Chunk open;
@@ -60,10 +41,8 @@ final class ChangeLog {
     private long missingThrough = -1;
 
     /**
-     * The position from which the files are intact. The bytes before it have been dropped or are
-     * damaged, so no change may borrow from them. After a restart, this position can lie before the
-     * first chunk. The bytes in between belong to no chunk, and are kept only because they contain
-     * lenders.
+     * The position from which the files are intact, so that a change may refer to them. After a
+     * restart, it can lie before the first chunk, because of back-references from the chunks.
      */
     private long intactFrom;
 
@@ -107,18 +86,13 @@ final class ChangeLog {
     }
 
     /**
-     * Returns how many bytes of heap this object takes in addition to its fixed-size buffers. That
-     * is the size of the {@link Chunk} objects without their changes, plus any bytes by which the
-     * changes in the heap overflow the buffer for new changes.
+     * Returns the heap of the {@link Chunk} objects, and of the changes that overflow the buffer.
      */
     long heapBytes() {
         return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
     }
 
-    /**
-     * Returns whether the next change may borrow its old value from the change at {@code position}.
-     * That change must be intact and not too far back, and writes to the files must not be failing.
-     */
+    /** Returns whether the next change may refer to the change at a position. */
     boolean lends(long position) {
         return position >= Math.max(intactFrom, start())
                 && end - position <= space.borrowingDistance(writer.allowance())
@@ -126,13 +100,8 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the index of the oldest chunk that fits into the history's disk space. All earlier
-     * chunks must be dropped.
-     *
-     * <p>Two limits apply, both counted back from the end of the history. The <i>allowance</i> is
-     * the number of bytes of the newest changes that are kept for readers. Older chunks stay too if
-     * those changes borrow from them, but only as far back as the <i>capacity</i>, which is the
-     * disk space for the changes and their lenders together.
+     * Returns the index of the oldest chunk that fits on the disk. It is within the allowance, or
+     * it is within the capacity and a chunk within the allowance refers to it.
      */
     int firstThatFits() {
         int allowed = chunkAt(end - writer.allowance());
@@ -140,10 +109,7 @@ final class ChangeLog {
         return Math.max(firstNeededBy(allowed), withinCapacity);
     }
 
-    /**
-     * Returns the index of the oldest chunk from which any chunk at index {@code first} or later
-     * borrows an old value. Returns {@code first} if none of them borrows from an earlier chunk.
-     */
+    /** Returns the index of the oldest chunk that the chunks from {@code first} on need. */
     int firstNeededBy(int first) {
         long needed = end;
         for (Chunk chunk : chunks.subList(first, chunks.size())) {
@@ -197,13 +163,8 @@ final class ChangeLog {
     }
 
     /**
-     * Tries to reduce the heap that a chunk takes while it waits to be written. If all of the
-     * chunk's changes are deletions, they are converted to the compact form {@link Deletions},
-     * which points to the deleted values instead of copying them. The conversion is skipped if the
-     * result, including the tree pages that it keeps alive, would take twice the heap or more.
-     *
-     * @param before the store's tree of keys from before the deletions, which has the deleted
-     *     values
+     * Converts a chunk of deletions that must wait for the disk to {@link Deletions}, unless those
+     * and the tree pages that they keep alive would take twice the heap or more.
      */
     private void pack(Chunk chunk, KeyTree before) {
         Deletions packed = Deletions.of(requireNonNull(chunk.changes), before);
@@ -223,10 +184,9 @@ final class ChangeLog {
     }
 
     /**
-     * Frees the heap copies of chunks that have been written, oldest first, until the remaining
-     * copies fit into the buffer for new changes. The copies of dropped chunks are freed in any
-     * case. If the files no longer have all bytes that a freed chunk needs, {@link #missingThrough}
-     * rises to that chunk's last revision.
+     * Frees the heap copies of written chunks, oldest first, until the rest fit into the buffer.
+     * The copies of dropped chunks are freed in any case. A freed chunk counts as missing if the
+     * files no longer have all that it needs.
      */
     private void evict() {
         while (!recent.isEmpty()
@@ -255,13 +215,9 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the changes of the chunk at an index. Returns null if the changes, or borrowed old
-     * values that the caller wants, must first be read from the files. The method then starts that
-     * read, and the caller should ask again when it is done.
+     * Returns the changes of the chunk at an index, or null if the caller must wait for a read.
      *
      * @param withOldValues the keys whose changes must include their old values, or null for none
-     * @param quota the caller's budget of work for its current run on the event loop. If a read is
-     *     started, that run is ended, and the caller runs again when the read is done.
      */
     @Nullable
     List<RecordedChange> changes(int chunk, @Nullable KeyRange withOldValues, Quota quota) {
@@ -296,9 +252,8 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the position of the first change in or after a revision, or {@link #end} if there is
-     * none. If that change is only in the files, the method does not read it. It returns the start
-     * of the change's chunk instead, which may be a little earlier.
+     * Returns the position of the first change in or after a revision, or {@link #end}. If that
+     * change is only in the files, it returns the start of its chunk instead.
      */
     long positionOf(long revision) {
         int i = chunkOf(revision);
@@ -310,9 +265,8 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the time of the first change in or after a revision, or {@code nowMs} if there is
-     * none. If that change is only in the files, the method does not read it. The result may then
-     * be as late as the last change of the same chunk.
+     * Returns the time of the first change in or after a revision, or {@code nowMs}. If that change
+     * is only in the files, the result may be as late as the end of its chunk.
      */
     long timeOf(long revision, long nowMs) {
         int i = chunkOf(revision);
@@ -326,9 +280,8 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the first revision that was made after a time, or Long.MAX_VALUE if there is none. If
-     * that revision is only in the files, the method does not read it. It returns the first
-     * revision of the same chunk instead, which may be a little older.
+     * Returns the first revision after a time, or Long.MAX_VALUE. If that revision is only in the
+     * files, it returns the first revision of its chunk instead.
      */
     long revisionAfter(long timeMs) {
         int i = Search.first(chunks, chunk -> chunk.lastTimeMs > timeMs);
@@ -368,12 +321,7 @@ final class ChangeLog {
         return deletions;
     }
 
-    /**
-     * Has all bytes before the first chunk deleted from the files, even if later chunks borrow old
-     * values from those bytes. Such a later chunk counts as missing ({@link #missingThrough}) at
-     * once if it is only in the files. If it also has a copy in the heap, it stays readable until
-     * {@link #evict} frees that copy.
-     */
+    /** Has all bytes before the first chunk deleted, even if later chunks refer to them. */
     private void dropLenders() {
         loseBefore(start());
         writer.deleteBefore(start());
@@ -381,11 +329,8 @@ final class ChangeLog {
     }
 
     /**
-     * Records that the bytes before a position are gone from the files. It raises
-     * {@link #missingThrough} to the last revision of the newest chunk that becomes unreadable: a
-     * chunk that lies in those bytes or borrows from them, and has no copy in the heap. A chunk
-     * with a copy in the heap still has all of its values, so it counts as missing only when
-     * {@link #evict} frees that copy.
+     * Records that the bytes before a position are gone. The chunks that lie in them or refer to
+     * them then count as missing. One with a copy in the heap does so only after {@link #evict}.
      */
     private void loseBefore(long position) {
         intactFrom = Math.max(intactFrom, position);
@@ -396,14 +341,11 @@ final class ChangeLog {
     }
 
     /**
-     * Handles a failed read from the files by giving up the history up to the unreadable change,
-     * and warns if that makes the history shorter.
+     * Gives up the history up to an unreadable change, and warns if that makes it shorter.
      *
-     * <p>If the unreadable change lies in a chunk, that chunk and all earlier ones count as
-     * missing. A failure that names no position is blamed on the first chunk. If the unreadable
-     * change is a lender before the first chunk, and its borrower does not count as missing yet,
-     * all bytes before the first chunk are given up. In either case, {@link #loseBefore} decides
-     * which later chunks are missing too, because they borrow from the lost bytes.
+     * <p>A failure that names no position is blamed on the first chunk. If the change lies before
+     * the first chunk, and a change that is still wanted refers to it, all bytes before the first
+     * chunk are given up.
      */
     private void failed(IOException failure) {
         long position = failure instanceof UnreadableChange change ? change.position : start();

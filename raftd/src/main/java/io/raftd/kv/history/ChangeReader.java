@@ -8,10 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads changes (puts and deletions of keys) from the files of the history, where they are stored
- * one after the other, and verifies their checksums. A change is addressed by its <i>position</i>,
- * which is its byte offset in the history. Reads may block, so do not use this class on the event
- * loop.
+ * Reads changes from the files and verifies their checksums. Reads may block, so do not use this
+ * class on the event loop.
  */
 final class ChangeReader implements ChangeSource {
     /** How many bytes to read at once if the caller wants changes that follow each other. */

@@ -1,10 +1,8 @@
 package io.raftd.kv.history;
 
 /**
- * Looks up a change (a put or deletion of one key) by its position, which is its byte offset in the
- * history of all changes. The returned change may lack the value that the key had before, because
- * the files need not repeat a value that the key's previous change has written. Call
- * {@link RecordedChange#completed} to fetch that value.
+ * Looks up a change by its position. If the change has a back-reference, it lacks its old value
+ * until {@link RecordedChange#completed} fetches it.
  */
 @FunctionalInterface
 interface ChangeSource {

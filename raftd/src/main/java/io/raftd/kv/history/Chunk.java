@@ -8,15 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of consecutive changes (puts and deletions of keys) in the history of a key-value store.
- * The changes of a chunk are written to the history's files, read and dropped together. This object
- * stays in the heap even when the changes are only in the files. It records the chunk's range of
- * <i>positions</i> (byte offsets in the history), and the revision and time of its first and last
- * change.
- *
- * <p>A change records the key's old and new value, but may <i>borrow</i> the old one: the files
- * then have that value only as the new value of the key's previous change. So reading a chunk may
- * need bytes from before its start.
+ * Describes a chunk: its range of positions, and the revision and time of its first and last
+ * change. This object stays in the heap even when the changes are only in the files.
  */
 final class Chunk {
     /** The heap size of a chunk without its changes. */
@@ -45,9 +38,7 @@ final class Chunk {
     List<RecordedChange> changes;
 
     /**
-     * Returns how many bytes of heap the changes take in their present form. Normally that is
-     * {@link #heapBytes}. But if all changes are deletions, they may be kept in a compact list
-     * ({@link Deletions}), and the result is then the heap that this list keeps alive.
+     * Returns the heap that the changes keep alive, which differs if they are {@link Deletions}.
      */
     long heldBytes() {
         return changes instanceof Deletions packed
@@ -66,9 +57,8 @@ final class Chunk {
     }
 
     /**
-     * Updates the chunk's positions, revisions, times and sizes to include one more change. Unless
-     * the chunk is empty, the change must lie directly before its start or directly after its end.
-     * The change is not added to {@link #changes}.
+     * Extends the description by one change, which must adjoin the chunk unless that is empty. The
+     * change is not added to {@link #changes}.
      */
     void cover(RecordedChange change) {
         long needs = Math.min(needs(), change.needs());
@@ -88,19 +78,14 @@ final class Chunk {
         reach = (int) (start - needs);
     }
 
-    /**
-     * Returns the lowest position that must still be in the files for this chunk to be readable.
-     * That is the position of the oldest change from which the chunk borrows, or {@link #start} if
-     * it borrows from no earlier chunk.
-     */
+    /** Returns the lowest position that reading this chunk needs, including back-references. */
     long needs() {
         return start - reach;
     }
 
     /**
-     * Returns whether the chunk becomes unreadable if the bytes before a position are deleted from
-     * the files. That happens if the chunk lies in those bytes or borrows from them, unless it has
-     * a copy of its changes in the heap.
+     * Returns whether the chunk becomes unreadable if the bytes before a position are deleted. A
+     * chunk with a copy in the heap never does.
      */
     boolean isLostBefore(long position) {
         return changes == null && needs() < position;
@@ -120,9 +105,8 @@ final class Chunk {
     }
 
     /**
-     * Returns whether the next change should begin a new chunk, because this chunk's changes take
-     * {@code chunkBytes} of heap or more. In the middle of a revision, the threshold is twice as
-     * high, so that a small revision is not split between two chunks.
+     * Returns whether the next change should begin a new chunk. In the middle of a revision, the
+     * threshold is twice as high, so that a small revision is not split.
      */
     boolean isFull(long chunkBytes, boolean betweenRevisions) {
         return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
@@ -159,9 +143,8 @@ final class Chunk {
     }
 
     /**
-     * Reads the chunk's changes from {@code source}. Throws unless the first change has this
-     * chunk's {@link #firstRevision} and {@link #firstIndex}, and each further change is the direct
-     * successor of the one before it.
+     * Reads the chunk's changes. Throws unless they begin at {@link #firstRevision} and
+     * {@link #firstIndex}, and follow each other without a gap.
      */
     List<RecordedChange> read(ChangeSource source) throws UnreadableChange {
         List<RecordedChange> read = new ArrayList<>();

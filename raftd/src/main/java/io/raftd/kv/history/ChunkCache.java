@@ -11,13 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads chunks from the files of the history on another thread, and caches the most recently used
- * chunks. The <i>history</i> is the list of recent changes (puts and deletions) to the keys, and a
- * <i>chunk</i> is a run of consecutive changes.
- *
- * <p>A stored change may lack its <i>old value</i>, the value that the key had before. The files
- * then have that value only in the key's previous change. Fetching it costs another read, so the
- * cache fetches old values only for the keys that a reader names.
+ * Reads chunks from the files on another thread, and caches the most recently used ones. Following
+ * a back-reference costs another read, so the cache fetches old values only for the keys that a
+ * reader names.
  */
 final class ChunkCache {
     private final ReadQueue reads;
@@ -27,9 +23,8 @@ final class ChunkCache {
     private long bytes;
 
     /**
-     * Identifies a read in progress, so that readers who need the same data can wait for one read.
-     * If {@code keys} is null, the read fetches a chunk that is not cached. Otherwise the chunk is
-     * cached already, and the read fetches the missing old values of those keys.
+     * A read in progress, which readers of the same data share. It fetches a chunk if {@code keys}
+     * is null, and otherwise the missing old values of those keys in a cached chunk.
      */
     private record Load(Chunk chunk, @Nullable KeyRange keys) {}
 
@@ -39,15 +34,8 @@ final class ChunkCache {
     }
 
     /**
-     * Returns the changes of chunk {@code i}, if they are cached and include the old values of
-     * {@code keys}. If the chunk or one of those values is not cached, it starts a read from the
-     * files and returns null. The caller should then ask again when the read is done. A read that
-     * fails caches nothing, so the result stays null.
-     *
-     * @param keys the keys whose changes need their old values, or null for none
-     * @param quota the caller's budget of work for its current run on the event loop. If the caller
-     *     has to wait for a read, this method ends that run with {@link Quota#await}, so that the
-     *     caller runs again when the read is done.
+     * Returns the changes of chunk {@code i} with the old values of {@code keys}, which may be null
+     * for none. Returns null if the caller must wait for a read. A failed read caches nothing.
      */
     @Nullable
     List<RecordedChange> get(List<Chunk> chunks, int i, @Nullable KeyRange keys, Quota quota) {
@@ -77,11 +65,9 @@ final class ChunkCache {
     }
 
     /**
-     * Returns what to load when chunk {@code first} is needed: that chunk, and perhaps some of the
-     * following chunks, up to half of the cache's size. The following chunks are included only if
-     * the chunk before {@code first} is cached, which suggests a sequential reader, and if no other
-     * read is in progress. Several readers that all read ahead would push each other's chunks out
-     * of the cache.
+     * Returns what to load when chunk {@code first} is needed. If its predecessor is cached, which
+     * suggests a sequential reader, the following chunks are included, up to half of the cache.
+     * That is skipped during another read, or the readers would evict each other's chunks.
      */
     private List<Load> withReadAhead(List<Chunk> chunks, int first) {
         boolean ahead = loading.isEmpty() && first > 0 && cached.containsKey(chunks.get(first - 1));

@@ -14,15 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends to the files of the <i>history</i>, the list of recent changes (puts and deletions) that
- * the key-value store has made to its keys. It writes whole <i>chunks</i>, which are runs of
- * consecutive changes, and deletes the oldest bytes when they are no longer needed. It does both in
- * <i>jobs</i> on a worker thread, one job at a time. After a job has failed, the chunks wait in the
- * heap until the next call of {@link #check} tries again.
- *
- * <p>A <i>position</i> is a byte offset in the history. The <i>buffer for new changes</i> is the
- * amount of heap that is planned for the newest changes, written or not
- * ({@link HistorySpace#bufferBytes}).
+ * Appends chunks to the files, and deletes the oldest bytes when they are no longer needed. It does
+ * both in <i>jobs</i> on a worker thread, one job at a time. After a job has failed, the chunks
+ * wait in the heap until the next {@link #check} tries again.
  */
 final class ChunkWriter {
     private final HistorySpace space;
@@ -33,16 +27,12 @@ final class ChunkWriter {
     private long unwrittenBytes;
 
     /**
-     * How many extra bytes of unwritten changes are tolerated because they come from deleting keys.
-     * Normally the store pauses applying writes while the unwritten changes fill more than half of
-     * the buffer for new changes. The credit raises that threshold, so that a large deletion does
-     * not stall the store.
+     * How many extra unwritten bytes are tolerated, so that a large deletion does not stall the
+     * store. Normally the store pauses while the unwritten changes fill over half of the buffer.
      *
-     * <p>The change that records a deletion holds the deleted value, and so takes about as much
-     * heap as the deletion has freed. Its heap size is therefore added to the credit. When changes
-     * are written, the credit falls by half of their size. For example, after 2 MiB are written,
-     * the credit is only 1 MiB lower. The store may then add 1 MiB of new changes, and the backlog
-     * has still shrunk by 1 MiB.
+     * <p>A deletion's change takes about as much heap as the deletion has freed, so its size is
+     * added to the credit. When changes are written, the credit falls by half of their size. The
+     * store may thus go on at half the speed of the disk, while the backlog shrinks.
      */
     private long credit;
 
@@ -105,10 +95,7 @@ final class ChunkWriter {
     }
 
     /**
-     * Returns how many bytes of the disk the history may take in all. That includes the
-     * {@link #allowance}, and space for some older changes. Those must stay because a newer change
-     * of the same key does not repeat the value that it has overwritten, but refers to the older
-     * change for it.
+     * Returns the disk space for the {@link #allowance} and the older changes that it refers to.
      */
     long capacity() {
         return share.capacity();
@@ -123,9 +110,7 @@ final class ChunkWriter {
     }
 
     /**
-     * Returns whether the unwritten changes, less the {@link #credit} for deletions, fit into half
-     * of the buffer for new changes. If both this and {@link #isBehind} are true, then the writer
-     * is behind only because of deletions.
+     * Returns whether the unwritten changes, less the {@link #credit}, fit into half the buffer.
      */
     boolean isWithinCredit() {
         return unwrittenBytes - credit <= space.bufferBytes() / 2;
@@ -164,9 +149,8 @@ final class ChunkWriter {
     }
 
     /**
-     * Starts a job, unless a job is running or the writer is closed. It does so even if the last
-     * job has failed. The job deletes the bytes that are no longer needed, writes the oldest
-     * waiting chunks, and measures how much disk space the history may use.
+     * Starts a job, even after a failed one, unless one is running or the writer is closed. The job
+     * deletes unneeded bytes, writes the oldest waiting chunks, and measures the disk space.
      */
     void check() {
         if (busy || closed != null) {
@@ -192,10 +176,8 @@ final class ChunkWriter {
     }
 
     /**
-     * Returns the chunks for the next job: the oldest unwritten ones, up to about a quarter of the
-     * buffer for new changes. A quarter keeps both the disk and the store busy. The store pauses
-     * while the unwritten changes fill more than half of the buffer, so it can go on as soon as the
-     * first quarter is written, while the next job writes the second.
+     * Returns the oldest unwritten chunks, up to about a quarter of the buffer. The store pauses at
+     * half of the buffer, so it can go on while the second quarter is being written.
      */
     private List<Chunk> nextBatch() {
         List<Chunk> batch = new ArrayList<>();

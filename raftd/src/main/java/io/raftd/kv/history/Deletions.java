@@ -11,15 +11,11 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compact list of changes that all delete keys. It holds the changes of a large deletion while
- * they wait to be written to the files of the history (the record of recent changes to keys). It
- * takes a fraction of the heap of ordinary {@link RecordedChange} objects, and creates such an
- * object only when {@link #get} is called.
+ * A compact list of changes that all delete keys, for a large deletion that waits to be written. It
+ * creates a {@link RecordedChange} only when {@link #get} is called.
  *
- * <p>The list does not copy the deleted values. The key-value store keeps its keys in a
- * copy-on-write tree, and the list points to the values in the <i>old tree</i>, the version from
- * before the deletion. The store never again modifies the pages (nodes) of the old tree, so any
- * thread may read them.
+ * <p>The list points to the deleted values in the <i>old tree</i>, the store's copy-on-write tree
+ * from before the deletion. Those pages are never modified again, so any thread may read them.
  */
 final class Deletions extends AbstractList<RecordedChange> implements RandomAccess {
     /**
@@ -57,10 +53,8 @@ final class Deletions extends AbstractList<RecordedChange> implements RandomAcce
     }
 
     /**
-     * Returns the given changes in the compact form, or null if they cannot be represented in it.
-     * All changes must belong to one revision and have the same {@code linkedAfter}. Each must
-     * delete a key that has not been modified since the old tree {@code before}, so that this tree
-     * has the deleted value.
+     * Returns the changes in the compact form, or null unless all have the same revision and
+     * {@code linkedAfter}, and each deletes a key whose value is in the old tree {@code before}.
      */
     static @Nullable Deletions of(List<RecordedChange> changes, KeyTree before) {
         RecordedChange first = changes.get(0);

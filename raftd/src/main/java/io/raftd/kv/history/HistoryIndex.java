@@ -17,18 +17,15 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A summary of the <i>history</i>, the files with the recent changes (puts and deletions) to the
- * keys of the key-value store. If the history is long, a node stores this index when it takes a
- * snapshot, so that its next start need not scan the files. The index lists the <i>chunks</i> (runs
- * of consecutive changes), and the <i>position</i> (byte offset in the history) of each key's last
- * change. For a deleted key, a <i>tombstone</i> holds that position. The numbers in parentheses are
- * sizes in bytes:
+ * A summary of a long history, which a node stores with a snapshot so that its next start need not
+ * scan the files. It lists the chunks, and the position of each key's last change. The numbers in
+ * parentheses are sizes in bytes:
  *
  * <pre>
  *   index     = version(1) digest(8) from(8) since(8) count(4) chunk... count(8) tombstone...
  *               position(8)... CRC32C(4, little-endian)
  *   chunk     = start(8) end(8) revision(8) index(4) time(8) revision(8) time(8) deletions(4)
- *               heap bytes(4) [reach(4)]
+ *               heap bytes(4) [distance(4)]
  *   tombstone = length(2) key revision(8) position(8)
  * </pre>
  *
@@ -37,14 +34,10 @@ import org.jspecify.annotations.Nullable;
  * {@code since}. The list of positions before the checksum has one element for each key that exists
  * in the snapshot, in key order.
  *
- * <p>A chunk is described by its range of positions, the revision and time of its first and of its
- * last change, its number of deletions, and its size in the heap. The chunk's field {@code index}
- * says how many changes of its first revision lie in earlier chunks.
- *
- * <p>A change may leave out the value that it has overwritten, and refer to an earlier change for
- * it. A chunk's <i>reach</i> is the distance in bytes from its start back to the oldest change that
- * it refers to in that way. Only version 2 of the format has that field, and version 2 is written
- * only if some chunk has a reach above 0.
+ * <p>A chunk has the revision and time of its first and of its last change. Its {@code index} says
+ * how many changes of its first revision lie in earlier chunks. Its <i>distance</i> is the number
+ * of bytes from its start back to the oldest change that it refers to. Only version 2 of the format
+ * has that field, and version 2 is written only if some chunk has a distance above 0.
  *
  * @param from the oldest revision such that the chunks have all of its changes and all later
  *     changes
@@ -89,13 +82,11 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
     }
 
     /**
-     * Reads the index that was stored for the snapshot at log index {@code snapshot}. As a side
-     * effect, it stores in each of the snapshot's {@code keys} the position of that key's last
-     * change. Returns null and leaves the keys unchanged if the index is missing or damaged, has
-     * another digest than {@code digest}, or has too many tombstones.
+     * Reads the index of the snapshot at log index {@code snapshot}, and links its {@code keys} to
+     * their last changes. Returns null and leaves the keys unchanged if the index is missing or
+     * damaged, has another digest, or has too many tombstones.
      *
-     * @param spareBytes the heap that the tombstones may take. If they need more, the caller scans
-     *     the files instead, because a scan can keep just the newest ones.
+     * @param spareBytes the heap for the tombstones. Only a scan can keep just the newest ones.
      */
     static @Nullable HistoryIndex read(
             HistoryFiles files, long snapshot, long digest, KeyTree keys, long spareBytes)

@@ -16,18 +16,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds the <i>history</i>, the record of recent changes (puts and deletions) to the keys, while
- * a snapshot of the key-value store is loaded. There are two cases:
+ * Rebuilds the history while a snapshot is loaded. There are two cases:
  *
  * <ul>
  *   <li>The snapshot contains the changes. Call {@link #beginCopy}, then {@link #copy} for each
  *       change, {@link #link} for each key, and finally {@link #copied}.
- *   <li>The changes are in this node's files, and a <i>mark</i> records where they ended when the
- *       snapshot was taken. Call {@link #recover}.
+ *   <li>The changes are in this node's files, and the snapshot has a mark. Call {@link #recover}.
  * </ul>
  *
- * <p>Either way, each key is <i>linked</i> to its last change: it gets that change's position (byte
- * offset) in the files. For a deleted key, a <i>tombstone</i> holds the position.
+ * <p>Either way, each key is <i>linked</i> to its last change: the key, or else its tombstone, gets
+ * that change's position.
  *
  * <p>The methods may block. If the history's files cannot be read, the loader warns, and returns a
  * history that lacks the older changes.
@@ -54,11 +52,8 @@ public final class HistoryLoader {
     }
 
     /**
-     * Prepares for copying the changes out of a snapshot that contains them, and deletes what the
-     * history's files held before.
-     *
-     * @param limit the history's size limit in bytes, according to the snapshot
-     * @param oldest the history's oldest revision, according to the snapshot
+     * Prepares for copying the changes out of a snapshot, which has recorded this size limit and
+     * oldest revision. It deletes what the history's files held before.
      */
     public void beginCopy(long limit, long oldest) {
         rewind(HistoryFiles.NO_SNAPSHOT);
@@ -66,10 +61,8 @@ public final class HistoryLoader {
     }
 
     /**
-     * Adds one change from the snapshot to the history. The change's position must later be stored
-     * in its key, but the key is not loaded yet, because a snapshot has its changes before its
-     * keys. So a tombstone holds the position until {@link #link} is called for the key, even if
-     * the change does not delete the key.
+     * Adds one change from the snapshot. A snapshot has its changes before its keys, so a tombstone
+     * holds the change's position until {@link #link} is called, even if the key still exists.
      */
     public void copy(
             byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
@@ -78,15 +71,13 @@ public final class HistoryLoader {
         copy.add(key, revision, 0, timeMs, before == null ? null : link(key, before), after);
         if (after != null) {
             copy.tombstones().add(key, revision, position);
-            copy.limitTombstones();
+            copy.retention().limitTombstones();
         }
     }
 
     /**
-     * Links a key to its last change. Returns {@code cell}, the key's value and metadata, together
-     * with the position of the last change that {@link #copy} has added for the key. It removes the
-     * tombstone that has held that position. If the key has no tombstone, the result has no
-     * position.
+     * Returns {@code cell} with the position of the key's last copied change, if there is one, and
+     * removes the tombstone that has held it.
      */
     public Cell link(byte[] key, Cell cell) {
         return copy.tombstones().bytes() == 0 ? cell : cell.at(copy.tombstones().take(key));
@@ -97,27 +88,24 @@ public final class HistoryLoader {
      * state is loaded, because that leaves less heap for them.
      */
     public void fitHeap() {
-        copy.limitTombstones();
+        copy.retention().limitTombstones();
     }
 
     /**
-     * Finishes the copying, and returns the history. {@code revision} is the store's revision in
-     * the snapshot. If {@link #beginCopy} was never called, the snapshot had no history. The method
-     * then empties the files, and returns a history that is inactive until {@link History#start} is
-     * called.
+     * Finishes the copying for a store at {@code revision}. Without a {@link #beginCopy}, the
+     * snapshot had no history, so this empties the files and returns one that has not started.
      */
     public History copied(long revision) {
         if (!copy.isStarted()) {
             rewind(HistoryFiles.NO_SNAPSHOT);
         }
-        copy.loaded(Math.min(firstChanged, revision + 1));
+        copy.retention().loaded(Math.min(firstChanged, revision + 1));
         return copy;
     }
 
     /**
-     * Recovers the history from the files, up to the mark of a snapshot, and links the keys to
-     * their last changes. A summary of the history ({@link HistoryIndex}) may have been stored with
-     * the mark. If there is a valid summary, the method uses it, and otherwise it scans the files.
+     * Recovers the history from the files, up to the mark of a snapshot. It uses the
+     * {@link HistoryIndex} if there is a valid one, and otherwise scans the files.
      *
      * @param snapshot the snapshot's log index
      * @param digest the hash of the snapshot's store, which a stored index must match
@@ -146,9 +134,8 @@ public final class HistoryLoader {
     }
 
     /**
-     * Returns the summary of the history that was stored with the snapshot's mark, or null if there
-     * is no usable one. The oldest chunks (runs of changes) are left out if their files have been
-     * deleted since, or if the heap cannot hold a {@link Chunk} object for each of them.
+     * Returns the index that was stored with the snapshot's mark, or null if there is no usable
+     * one. It leaves out the oldest chunks if their files are gone or the heap is too small.
      */
     private @Nullable HistoryIndex readIndex(
             long snapshot, long digest, KeyTree keys, HistoryFiles.Extent stored) {
@@ -184,11 +171,9 @@ public final class HistoryLoader {
     }
 
     /**
-     * Builds a summary of the history by reading the files backwards from their end, and links the
-     * keys on the way. Normally the scan ends when it has read all changes from revision
-     * {@code first} on, and also the earlier changes to which those refer for the values that they
-     * have overwritten. It ends sooner at a change that is missing or damaged, or when the heap
-     * cannot hold any more {@link Chunk} objects, each of which describes a run of changes.
+     * Builds an index by reading the files backwards, and links the keys on the way. The scan
+     * covers the changes from revision {@code first} on, and those that they refer to. It ends
+     * sooner at a missing or damaged change, or when the heap cannot hold more {@link Chunk}s.
      */
     private HistoryIndex scan(
             HistoryFiles.Extent stored,
@@ -238,19 +223,10 @@ public final class HistoryLoader {
         final Tombstones tombstones = new Tombstones();
         final KeyTree keys;
 
-        /**
-         * The oldest revision that readers may ask for. A stored change may leave out the value
-         * that it has overwritten, and refer to an earlier change for it. Changes before this
-         * revision are scanned only because later changes refer to them in that way.
-         */
+        /** The oldest revision for readers. Older changes are scanned only for back-references. */
         final long first;
 
-        /**
-         * The position back to which the scan must at least go. A stored change may leave out the
-         * value that it has overwritten, and refer to an earlier change for it. This is the lowest
-         * position that is needed to read any change from revision {@link #first} on that has been
-         * scanned so far.
-         */
+        /** The lowest position that the scanned changes from revision {@link #first} on need. */
         long needed = Long.MAX_VALUE;
 
         /** The oldest revision whose changes the backward scan has all found so far. */
@@ -287,10 +263,8 @@ public final class HistoryLoader {
         }
 
         /**
-         * Links the change's key to the change, unless the backward scan has already found a later
-         * change of that key. Returns false if the change is the key's last one but contradicts the
-         * snapshot, for example because it wrote another value than the key has in the snapshot.
-         * Returns true in all other cases.
+         * Links the change's key to the change, unless the scan has found a later change of that
+         * key. Returns false if the change is the key's last one but contradicts the snapshot.
          */
         private boolean link(RecordedChange change) {
             PackedCell live = keys.find(change.key());

@@ -11,14 +11,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Captures the <i>history</i>, the record of recent changes to the keys of the key-value store, at
- * the moment of a snapshot. Another thread can then write the snapshot while the store goes on
- * changing. This object must be closed on the event loop.
+ * Captures the history at the moment of a snapshot, so that another thread can write the snapshot
+ * while the store goes on changing. Close it on the event loop.
  *
- * <p>Until the leader first <i>trims</i> the history (sets its oldest revision with a command), the
- * snapshot is <i>self-contained</i>: it includes the changes, which {@link #forEach} supplies.
- * After that, the changes stay in the history's own files, and {@link #mark} records where they
- * ended at this snapshot.
+ * <p>Until the first trim, the snapshot is <i>self-contained</i>: it includes the changes, which
+ * {@link #forEach} supplies. After that, it only gets a {@link #mark}.
  */
 public final class HistorySnapshot implements AutoCloseable {
     private final ChangeLog log;
@@ -36,11 +33,7 @@ public final class HistorySnapshot implements AutoCloseable {
     private final boolean needsMark;
     private final long digestChange;
 
-    /**
-     * The chunks (runs of changes) to list in the {@link HistoryIndex}, a summary that spares a
-     * starting node a scan of the files. The list is empty if no index is needed, because the
-     * snapshot is self-contained or the history is short enough to scan at a start.
-     */
+    /** The chunks for the {@link HistoryIndex}, or none if the snapshot needs no index. */
     private final List<Chunk> indexed;
 
     /** Receives changes in order. */
@@ -49,7 +42,7 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     public HistorySnapshot(History history) {
-        Ledger ledger = history.ledger();
+        Ledger ledger = history.retention().ledger();
         log = history.log;
         started = history.isStarted();
         selfContained = ledger != null;
@@ -57,30 +50,28 @@ public final class HistorySnapshot implements AutoCloseable {
             log.seal();
         }
         limit = history.limit();
-        oldest = history.oldest();
-        firstChanged = history.firstChanged();
+        oldest = history.retention().oldest();
+        firstChanged = history.retention().firstChanged();
         changes = ledger == null ? 0 : ledger.changes();
         start = log.positionOf(oldest);
         end = log.end();
-        readableFrom = history.oldestReadable();
+        readableFrom = history.retention().oldestReadable();
         boolean needsIndex = !selfContained && end - start > log.space.shortBytes();
         indexed = needsIndex ? List.copyOf(log.chunks()) : List.of();
         inHeap = selfContained ? log.inHeap() : List.of();
         needsMark = started && !selfContained;
         digestChange = 0;
-        release = selfContained ? history.holdLedger() : () -> {};
+        release = selfContained ? history.retention().holdLedger() : () -> {};
     }
 
     /**
-     * Creates the history part of a snapshot that should have only the store's current data and no
-     * past changes. It describes an empty history that begins after {@code revision}, the store's
-     * current revision. {@link #isSelfContained} still returns the same as for an ordinary snapshot
-     * of {@code history}.
+     * Describes an empty history that begins after {@code revision}, for a snapshot without past
+     * changes. {@link #isSelfContained} is the same as for an ordinary snapshot.
      */
     public HistorySnapshot(History history, long revision) {
         log = history.log;
         started = history.isStarted();
-        selfContained = history.hasLedger();
+        selfContained = history.retention().hasLedger();
         limit = history.limit();
         oldest = revision + 1;
         firstChanged = oldest;
@@ -98,10 +89,8 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Returns what must be added to the store's digest (the hash of its state, which includes the
-     * history) to get the snapshot's digest. The result is 0 unless this object was created with
-     * {@link #HistorySnapshot(History, long)}, which describes an empty history instead of the real
-     * one.
+     * Returns what to add to the store's digest to get the snapshot's. That is 0 unless this object
+     * describes an empty history instead of the real one.
      */
     public long digestChange() {
         return digestChange;
@@ -125,9 +114,8 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Returns whether the snapshot can be written now. A self-contained snapshot is always ready.
-     * Any other snapshot must wait until all changes up to its moment are in the history's files,
-     * unless the writes to those files are failing. Call this on the event loop.
+     * Returns whether the snapshot can be written. Unless it is self-contained, it waits until its
+     * changes are in the files, or the writes fail. Call this on the event loop.
      */
     public boolean isReady() {
         return selfContained || log.writer.written() >= end || log.writer.isFailing();
@@ -182,13 +170,9 @@ public final class HistorySnapshot implements AutoCloseable {
     }
 
     /**
-     * Fsyncs the history's files, and records where they end for the snapshot at log index
-     * {@code index}. For a long history, it also stores a {@link HistoryIndex}, a summary that
-     * spares the next start a scan of the files. If either step fails, the method only warns,
-     * because the snapshot can be loaded without the history.
-     *
-     * @param digest the hash of the store's state at the snapshot
-     * @param tombstones the store's recently deleted keys at the snapshot
+     * Fsyncs the files, and records where they end for the snapshot at log index {@code index}. A
+     * long history also gets a {@link HistoryIndex}. A failure is only a warning, because the
+     * snapshot can be loaded without the history.
      */
     public void mark(long index, long digest, KeyTree keys, Tombstones tombstones) {
         try {

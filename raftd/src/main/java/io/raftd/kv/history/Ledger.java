@@ -63,9 +63,7 @@ public final class Ledger {
     }
 
     /**
-     * Returns what the history's size limit and oldest revision add to the store's digest. The
-     * hashes of the changes come on top of that, so for an empty history this is its whole
-     * contribution.
+     * Returns what an empty history with this size limit and oldest revision adds to the digest.
      */
     public static long hash(long limit, long oldest) {
         return new StateHash(HISTORY_TAG).add(limit).add(oldest).end();

@@ -7,14 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks which changes can still be read in full when the <i>history</i>, the record of recent
- * changes to keys, is recovered from its files. A change records the key's old and new value, but
- * may <i>borrow</i> the old one: the files then have that value only as the new value of the key's
- * previous change, the <i>lender</i>.
- *
- * <p>The recovered history is a list of chunks, which are runs of consecutive changes. A lender
- * inside those chunks is known to exist. A lender before the first chunk may have been deleted, so
- * the check tries to read it. The usable history begins after the last change whose lender is gone.
+ * Checks the back-references of a history that was recovered from its files. Those into the
+ * recovered chunks are valid. A change before the first chunk may have been deleted, so the check
+ * tries to read it. The usable history begins after the last broken back-reference.
  */
 final class LenderCheck {
     private final List<Chunk> chunks;
@@ -25,20 +20,18 @@ final class LenderCheck {
     /**
      * The outcome of the check.
      *
-     * @param chunks the chunks that were checked. If a change has lost its lender, its chunk may
-     *     have been split in two after that change.
-     * @param needs the lowest position (byte offset) in the files that the usable changes need
+     * @param chunks the chunks that were checked. One may have been split after a broken
+     *     back-reference.
+     * @param needs the lowest position in the files that the usable changes need
      * @param lostThrough the last revision that has lost an old value, or -1 if none has
      */
     record Result(List<Chunk> chunks, long needs, long lostThrough) {}
 
     /**
-     * Prepares a check of the recovered chunks {@code found}.
+     * Prepares a check of the chunks {@code found}, which end at position {@code end}.
      *
-     * @param end the position (byte offset) at which the history ends
-     * @param firstWanted the oldest revision that readers may ask for. Older changes are kept only
-     *     as lenders. If such an older change itself borrows from before the first chunk, the check
-     *     does not try to read its lender, and simply counts that lender as gone.
+     * @param firstWanted the oldest revision for readers. If an older change refers to one before
+     *     the first chunk, its back-reference counts as broken without a read.
      */
     LenderCheck(List<Chunk> found, long end, long firstWanted) {
         chunks = new ArrayList<>(found);
@@ -66,9 +59,8 @@ final class LenderCheck {
     }
 
     /**
-     * Returns whether the chunk at an index has no change whose lender is gone. If it has such
-     * changes, and usable changes follow the last of them, the method splits the chunk in two at
-     * that point, so that the usable changes form a chunk of their own.
+     * Returns whether all back-references of a chunk are valid. If not, it splits the chunk after
+     * the last broken one, so that the usable changes form a chunk of their own.
      */
     private boolean hasAllLenders(int chunk, ChangeSource sequential, ChangeSource scattered)
             throws UnreadableChange {

@@ -7,14 +7,10 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the values that keys had at one past revision, called "the revision" below. An instance
- * serves one <i>reader</i>, such as a client's scan of a range of keys at that revision. It finds
- * the values in the <i>history</i>, the record of recent changes to keys, whose newest part is in
- * the heap and the rest in files.
+ * Looks up the values that keys had at one past revision, for one reader, such as a client's scan.
  *
  * <p>A read from the files is slow, so each read also fetches the values of the keys that the
- * reader will ask for next. The number of those extra keys doubles with each search, up to
- * {@link #MAX_KEYS}.
+ * reader will ask for next. Their number doubles with each search, up to {@link #MAX_KEYS}.
  */
 public final class OldValues {
     private static final int MAX_KEYS = 1024;
@@ -50,49 +46,33 @@ public final class OldValues {
      */
     public interface Upcoming {
         /**
-         * Reports those of the reader's next keys that have changed since the revision. The other
-         * keys need no search, because their current value is the answer.
+         * Reports those of the reader's next keys that have changed since the revision.
          *
-         * @param keys roughly how many keys to look at. The method may look at more if the keys are
-         *     unchanged, and at fewer if they are long.
-         * @param to receives each changed key, and the position (byte offset) of that key's last
-         *     change in the history
-         * @param quota the reader's budget of work, from which the work of looking ahead is
-         *     deducted
+         * @param keys roughly how many keys to look at: more if they are unchanged, and fewer if
+         *     they are long
+         * @param to receives each changed key, and the position of its last change
          */
         void changed(int keys, ObjLongConsumer<byte[]> to, Quota quota);
     }
 
-    /**
-     * Creates an instance that looks up values at {@code revision}.
-     *
-     * @param base the key-value store's revision just before it was last restored from a backup, or
-     *     0. The create and mod revision in a key's metadata ({@link Cell}) are relative: the real
-     *     revision is {@code base} plus the stored one. {@code revision} is not relative.
-     */
     public OldValues(History history, long revision, long base) {
         this.history = history;
         this.revision = revision;
         this.base = base;
     }
 
-    /**
-     * Gives this reader's reads from the files a low priority, because it serves a client's read
-     * request. Reads that are needed to apply a Raft log entry then go first, because all later
-     * writes must wait for that entry.
-     */
+    /** Lets the reads for a log entry go first, because all later writes wait for that entry. */
     public void yieldToEntries() {
         forClient = true;
     }
 
     /**
-     * Asks the history to keep the changes that this reader needs, and returns the action that
-     * releases them. Only readers that serve a client call this, so it also calls
-     * {@link #yieldToEntries}.
+     * Holds the changes that this reader needs, and returns the action that releases them. Only a
+     * client's reader does that, so this also calls {@link #yieldToEntries}.
      */
     public Runnable hold() {
         yieldToEntries();
-        return history.hold(revision + 1);
+        return history.retention().hold(revision + 1);
     }
 
     /**
@@ -108,23 +88,17 @@ public final class OldValues {
     }
 
     /**
-     * Returns how many bytes of heap the keys and values of the latest search take. Returns 0 while
-     * the history has all changes after the revision in the heap. The search then holds no copies,
-     * but only refers to values that count towards the history's own heap.
+     * Returns the heap that the keys and values of the latest search take. That is 0 while all
+     * changes after the revision are in the heap, where they count as the history's own.
      */
     public long heapBytes() {
         return heapBytes > 0 && history.isCold(revision + 1) ? heapBytes : 0;
     }
 
     /**
-     * Searches for the old value of a key that has changed since the revision. {@code newest} is
-     * the position (byte offset) of the key's last change in the history.
-     *
-     * <p>Returns true if {@link #cell} now has the answer. After false, the caller should give up
-     * if {@link #isLost} is true, and otherwise call this method again in its next run on the event
-     * loop. Either the search has used up {@code quota}, the amount of work that the caller may do
-     * in its current run, or the files must be read first. In the second case, this method calls
-     * {@link Quota#await}, so that the next run begins when the read is done.
+     * Searches for the old value of a key whose last change is at position {@code newest}. Returns
+     * true if {@link #cell} now has the answer. Otherwise the caller should give up if
+     * {@link #isLost}, and else call again in its next slice.
      */
     public boolean find(byte[] key, long newest, Upcoming upcoming, Quota quota) {
         if (reading || isLost()) {
@@ -134,7 +108,7 @@ public final class OldValues {
         long start = log.positionOf(revision + 1);
         ChainSearch.Wanted wanted = search == null ? null : search.get(key);
         if (search == null || wanted == null) {
-            long room = history.readAheadBytes() / 2;
+            long room = history.retention().readAheadBytes() / 2;
             search = new ChainSearch(revision, base, start, Math.min(MAX_VALUE_BYTES, room));
             wanted = search.add(key, newest);
             if (!log.isRecent(start)) {

@@ -11,10 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs reads of the files that hold the history of changes to keys. The reads run on a worker
- * thread in the order of their arrival, except that an urgent read goes first. Only one read is in
- * progress at a time. That limits the memory that the results take, because a caller can usually
- * use and release its result before the next read is done.
+ * Runs the reads of the files on a worker thread, in the order of arrival, but urgent ones first.
+ * Only one runs at a time. That limits their memory, because a caller usually releases its result
+ * before the next read is done.
  */
 final class ReadQueue {
     private final Supplier<HistoryFiles.Input> files;
@@ -25,10 +24,8 @@ final class ReadQueue {
     private boolean busy;
 
     /**
-     * A read that runs on the worker thread. It can look up any change through either of its two
-     * arguments, which differ only in speed. {@code sequential} reads large blocks and suits
-     * consecutive changes, while {@code scattered} reads small blocks and suits changes that lie
-     * far apart.
+     * A read on the worker thread. Its two sources differ only in speed: {@code sequential} reads
+     * large blocks, and {@code scattered} small ones.
      */
     interface Read<T> {
         T run(ChangeSource sequential, ChangeSource scattered) throws UnreadableChange;

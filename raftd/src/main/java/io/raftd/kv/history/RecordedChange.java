@@ -6,27 +6,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put or deletion of one key, as recorded in the <i>history</i>, the list of recent changes
- * that a node keeps in files. A change has the key's old value and its new value. The files hold it
- * in one of several encodings ({@code format}). The encoding {@link ChangeFormat#BORROWING} leaves
- * out the old value, because the key's previous change has the same bytes as its new value.
+ * One put or deletion of one key, as the history records it.
  *
- * @param position the byte offset at which the change starts in this node's history
  * @param length the number of bytes that the change takes in the files
  * @param index how many changes of the same revision come before this one
- * @param logIndex the index of the Raft log entry that made the change, or 0 if the change was
- *     copied from a snapshot, which does not record that index
- * @param timeMs when the change was made, on the replicated clock that all members share (the
- *     cluster time)
- * @param previous the position of the key's previous change, or {@link Cell#NOWHERE} if there is
- *     none or it is unknown
- * @param linkedAfter the revision up to which the node may have forgotten its deleted keys when it
- *     recorded this change. If this change creates a key again that was deleted at or before that
- *     revision, {@code previous} may be NOWHERE instead of the position of the deletion.
- * @param before the key's value and metadata before the change, or null if it did not exist
- * @param after the key's value and metadata after the change, or null if it was deleted
- * @param absentBytes the length of the old value if the files left it out and {@link #completed}
- *     has yet to fetch it, otherwise 0
+ * @param logIndex the log entry that made the change, or 0 if it was copied from a snapshot
+ * @param timeMs the cluster time of the change
+ * @param previous the position of the key's previous change, or {@link Cell#NOWHERE}
+ * @param linkedAfter the revision up to which the node may have forgotten its tombstones. If the
+ *     key was deleted by then, {@code previous} may be NOWHERE although it has such a change.
+ * @param before the old cell, or null if the key did not exist
+ * @param after the new cell, or null if the key was deleted
+ * @param absentBytes the length of the old value if {@link #completed} has yet to fetch it, or 0
  */
 public record RecordedChange(
         long position,
@@ -58,11 +49,7 @@ public record RecordedChange(
         return position + length;
     }
 
-    /**
-     * Returns the lowest position that must still be in the files for this change to be read in
-     * full. If the change is stored without its old value, that is the position of the key's
-     * previous change. Otherwise it is this change's own position.
-     */
+    /** Returns the lowest position that reading this change needs, including its back-reference. */
     long needs() {
         return format == ChangeFormat.BORROWING ? previous : position;
     }

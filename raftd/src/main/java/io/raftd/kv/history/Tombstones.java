@@ -11,9 +11,8 @@ import io.raftd.kv.tree.TreeCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers recently deleted keys. A key's <i>tombstone</i> holds the position (byte offset) of its
- * deletion in the history of changes, so that a read at an older revision can still find the key
- * and its value.
+ * Remembers recently deleted keys, so that a read at an older revision can still find the key and
+ * its value.
  *
  * <p>When memory is short, tombstones are <i>forgotten</i> while the history still has their
  * deletions. Reads at the revisions before those deletions then fail, but watches are not affected,
@@ -24,9 +23,8 @@ public final class Tombstones {
     private static final byte[] NOTHING = {};
 
     /**
-     * How many tombstones {@link #sweep} examines for each tombstone that has been forgotten. The
-     * tombstones are ordered by key and not by age, so the sweep has to search among all of them
-     * for the forgotten ones.
+     * How many tombstones {@link #sweep} examines for each forgotten one. They are ordered by key
+     * and not by age, so it has to search.
      */
     private static final int SWEEP_RATE = 4;
 
@@ -42,9 +40,7 @@ public final class Tombstones {
     private long toSweep;
 
     /**
-     * Returns a read-only copy of the tombstones, which later changes to this object do not affect.
-     * The copy is cheap, because it shares the nodes of this object's copy-on-write tree. When the
-     * caller is done with the copy, it must call {@link KeyTree#unpin} on the copy's {@link #tree}.
+     * Returns a read-only copy in O(1). Release it with {@link KeyTree#unpin} on its {@link #tree}.
      */
     public Tombstones pin() {
         Tombstones copy = new Tombstones();
@@ -55,10 +51,8 @@ public final class Tombstones {
     }
 
     /**
-     * Returns the tombstones as a tree of the deleted keys. The class {@link KeyTree} is designed
-     * for live keys, so two fields of a key's metadata have another meaning here. The field "create
-     * revision" holds the revision at which the key was deleted. The field "version" holds the
-     * revision at which the key had been created, or 0 if that is unknown.
+     * Returns the tombstones as a tree of keys. In their cells, the create revision is that of the
+     * deletion, and the version is the revision at which the key had been created, or 0.
      */
     public KeyTree tree() {
         return tree;
@@ -131,11 +125,7 @@ public final class Tombstones {
         toSweep = Math.min(tree.size(), toSweep + SWEEP_RATE * count);
     }
 
-    /**
-     * Frees the memory of forgotten tombstones. Returns true when it is done. Returns false if it
-     * has first used up {@code quota}, the amount of work that it may do in this call, and so must
-     * be called again.
-     */
+    /** Frees the memory of forgotten tombstones. Returns false if the budget has run out first. */
     boolean sweep(Quota quota) {
         while (toSweep > 0 && bytes > 0) {
             if (quota.isUsedUp()) {

@@ -46,21 +46,13 @@ final class UnreadableChange extends IOException {
         return leftOut;
     }
 
-    /**
-     * Records why the unreadable change was being read, and returns this exception. A later change
-     * of the same key, at {@code revision}, is stored without the value that it has overwritten,
-     * and refers to the unreadable change for that value.
-     */
+    /** Notes that a change at {@code revision} refers to this one, and returns this exception. */
     UnreadableChange neededBy(long revision) {
         borrower = revision;
         return this;
     }
 
-    /**
-     * Returns the revision that was passed to {@link #neededBy}: that of the later change which
-     * needed a value from the unreadable change. Returns -1 if the unreadable change was read for
-     * its own sake.
-     */
+    /** Returns the revision that was passed to {@link #neededBy}, or -1. */
     long borrower() {
         return borrower;
     }

@@ -9,6 +9,7 @@ import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.history.History;
+import io.raftd.kv.history.HistoryRetention;
 import io.raftd.kv.history.OldValues;
 import io.raftd.kv.history.Tombstones;
 import io.raftd.kv.tree.Cell;
@@ -140,6 +141,10 @@ public final class KeySpace {
         return history;
     }
 
+    public HistoryRetention retention() {
+        return history.retention();
+    }
+
     /** Returns the users and roles. They are no keys, and their changes take no revision. */
     public Accounts accounts() {
         return accounts;
@@ -180,12 +185,12 @@ public final class KeySpace {
 
     /** Returns the revision from which every replica has every change. */
     public long oldestRevision() {
-        return keepsHistory() ? history.oldest() : revision + 1;
+        return keepsHistory() ? retention().oldest() : revision + 1;
     }
 
     /** Returns the revision from which this replica has every change. */
     public long oldestReadable() {
-        return keepsHistory() ? history.oldestReadable() : revision + 1;
+        return keepsHistory() ? retention().oldestReadable() : revision + 1;
     }
 
     /** Returns the oldest revision at which this replica can show the keys. */
@@ -284,7 +289,7 @@ public final class KeySpace {
         revision += skipped;
         if (keepsHistory()) {
             history.start(
-                    history.hasLedger() ? history.limit() : MvccCommand.SMALL_HISTORY_BYTES,
+                    retention().hasLedger() ? history.limit() : MvccCommand.SMALL_HISTORY_BYTES,
                     revision,
                     revision);
         }
@@ -414,7 +419,7 @@ public final class KeySpace {
             leases.removeIfUnused(shrunk.remove());
         }
         changing = false;
-        history.endRevision();
+        retention().endRevision();
         showChanges();
         if (beforeDeletion != null && (bridge() == null || pastBytes() > history.spareBytes())) {
             forgetDeletion();

@@ -52,7 +52,7 @@ public final class StoreReader implements StateMachine.Answer {
 
     /** Returns where a watch from a revision begins, which is later if that has no changes. */
     public long watchStart(long from) {
-        return from == 0 ? revision() + 1 : keys.history().skipEmpty(from);
+        return from == 0 ? revision() + 1 : keys.retention().skipEmpty(from);
     }
 
     /** Returns the revision from which this node has every change. See {@link #retainFrom}. */
@@ -60,9 +60,9 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.oldestReadable();
     }
 
-    /** See {@link io.raftd.kv.history.History#oldestResumable}. */
+    /** See {@link io.raftd.kv.history.HistoryRetention#oldestResumable}. */
     public long oldestResumable() {
-        return keys.history().oldestResumable();
+        return keys.retention().oldestResumable();
     }
 
     /** Returns the oldest revision that {@link #keys} can show. */
@@ -164,7 +164,7 @@ public final class StoreReader implements StateMachine.Answer {
      * drops them all the same.
      */
     public void retainFrom(long revision) {
-        keys.history().retainFrom(revision);
+        keys.retention().retainFrom(revision);
     }
 
     /** Like {@link #leases}, but cheaper, and valid only until the next write. */
