@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.DelayedProgress;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 

@@ -3,9 +3,9 @@ package io.raftctl.cluster;
 import io.raftctl.diagnosis.Assessment;
 import io.raftctl.diagnosis.Verdict;
 import io.raftctl.output.Tone;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.Quorum;
 import io.raftd.text.Phrases;
 
 import java.util.ArrayList;

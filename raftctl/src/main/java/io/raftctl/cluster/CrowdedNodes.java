@@ -1,10 +1,10 @@
 package io.raftctl.cluster;
 
 import io.raftctl.cli.Machine;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.Sighting;
 import io.raftd.client.Contact;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
 
 import java.time.Duration;

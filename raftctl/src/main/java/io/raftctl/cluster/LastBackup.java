@@ -1,7 +1,7 @@
 package io.raftctl.cluster;
 
 import io.raftctl.output.Text;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.wire.Status;
 
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Machine;
+import io.raftctl.view.BrokenLink;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.Sighting;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.BrokenLink;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.raftctl.cluster;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;

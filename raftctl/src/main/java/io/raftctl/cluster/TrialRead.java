@@ -2,8 +2,8 @@ package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.view.ClusterView;
 import io.raftd.client.Outcome;
-import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Rejection;

@@ -1,6 +1,6 @@
 package io.raftctl.dashboard;
 
-import io.raftd.client.view.Sighting;
+import io.raftctl.view.Sighting;
 import io.raftd.text.Advice;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.AlarmText;
-import io.raftd.client.view.AutopilotTask;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.StateSize;
+import io.raftctl.view.AlarmText;
+import io.raftctl.view.AutopilotTask;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.names.AlarmCode;
+import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.text.Deed;

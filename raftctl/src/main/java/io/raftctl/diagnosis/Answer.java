@@ -2,8 +2,8 @@ package io.raftctl.diagnosis;
 
 import com.google.protobuf.ByteString;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
 

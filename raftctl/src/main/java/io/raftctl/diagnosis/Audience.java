@@ -1,6 +1,6 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.raftctl.diagnosis;
 
+import io.raftctl.view.Availability;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.Quorum;
+import io.raftctl.view.StateDigests;
 import io.raftd.client.Contact.Obstacle;
-import io.raftd.client.view.Availability;
-import io.raftd.client.view.BackupAge;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
-import io.raftd.client.view.StateDigests;
+import io.raftd.protocol.status.BackupAge;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Margin;
 import io.raftd.text.NameColumn;

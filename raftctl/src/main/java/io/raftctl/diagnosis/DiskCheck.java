@@ -1,6 +1,6 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.files.FileSystemRisk;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;

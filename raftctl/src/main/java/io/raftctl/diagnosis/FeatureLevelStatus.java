@@ -2,8 +2,8 @@ package io.raftctl.diagnosis;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Status.Laggard;
 import io.raftd.raft.model.Configuration;

@@ -1,6 +1,6 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
 import io.raftd.text.Phrases;

@@ -1,10 +1,10 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.StateSize;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Capacity;
@@ -127,7 +127,7 @@ public record JoinerView(String id, String diskId, String address, long stateLim
      * data, or else null.
      */
     public @Nullable String sizeProblem(ClusterView view) {
-        StateSize size = StateSize.of(view);
+        StateSize size = view.stateSize();
         return size == null
                 ? null
                 : new Capacity(size.bytes(), size.limit()).problem(id, stateLimit);

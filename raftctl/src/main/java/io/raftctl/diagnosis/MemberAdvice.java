@@ -1,10 +1,10 @@
 package io.raftctl.diagnosis;
 
+import io.raftctl.view.AutopilotTask;
+import io.raftctl.view.BrokenLink;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.client.Contact.Obstacle;
-import io.raftd.client.view.AutopilotTask;
-import io.raftd.client.view.BrokenLink;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
 import io.raftd.text.HostPort;

@@ -1,12 +1,12 @@
 package io.raftctl.diagnosis;
 
+import io.raftctl.view.Availability;
+import io.raftctl.view.BrokenLink;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.client.Contact.Obstacle;
-import io.raftd.client.view.Availability;
-import io.raftd.client.view.BrokenLink;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.DiskHeadroom;
-import io.raftd.client.view.NodeView;
 import io.raftd.protocol.WireAdvice;
+import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;

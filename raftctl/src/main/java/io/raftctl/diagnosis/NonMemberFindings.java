@@ -1,9 +1,9 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.ClusterView.Removed;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.NodeView.Membership;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.ClusterView.Removed;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.NodeView.Membership;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.WireAdvice;

@@ -1,9 +1,9 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.DiskHeadroom;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.names.MemberState;
+import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;

@@ -1,6 +1,6 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 
 import java.util.List;
 import java.util.Map;

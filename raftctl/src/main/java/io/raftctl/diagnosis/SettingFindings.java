@@ -1,8 +1,8 @@
 package io.raftctl.diagnosis;
 
 import io.raftctl.output.Text;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.SettingInfo;
 import io.raftd.protocol.wire.SettingInfo.Agreement;

@@ -2,9 +2,9 @@ package io.raftctl.diagnosis;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.client.view.BrokenLink;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.BrokenLink;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;

@@ -1,7 +1,7 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;

@@ -1,7 +1,7 @@
 package io.raftctl.diagnosis;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.quorum.Fitness;
 import io.raftd.quorum.Voters;
 import io.raftd.quorum.Zones;

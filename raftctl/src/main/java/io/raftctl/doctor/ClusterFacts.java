@@ -2,8 +2,8 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Answer;
 import io.raftctl.events.CollectedEvents;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;

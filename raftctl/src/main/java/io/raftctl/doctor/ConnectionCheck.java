@@ -2,7 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.LinkFindings;
-import io.raftd.client.view.BrokenLink;
+import io.raftctl.view.BrokenLink;
 
 import java.util.List;
 

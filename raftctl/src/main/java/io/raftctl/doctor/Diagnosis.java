@@ -6,7 +6,7 @@ import io.raftctl.diagnosis.Causes;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Severity;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 
 import java.util.ArrayList;

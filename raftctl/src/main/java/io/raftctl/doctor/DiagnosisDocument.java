@@ -14,7 +14,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;

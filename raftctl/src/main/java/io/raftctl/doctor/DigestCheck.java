@@ -3,7 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.diagnosis.Answer;
 import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
-import io.raftd.client.view.StateDigests;
+import io.raftctl.view.StateDigests;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 

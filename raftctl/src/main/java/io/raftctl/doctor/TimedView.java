@@ -1,6 +1,6 @@
 package io.raftctl.doctor;
 
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 
 /** The result of one status poll of the cluster, with its time on a monotonic clock. */
 record TimedView(long atMs, ClusterView view) {}

@@ -16,7 +16,7 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.text.Phrases;
 
 import java.time.Duration;

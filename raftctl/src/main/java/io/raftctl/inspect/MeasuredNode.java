@@ -3,8 +3,8 @@ package io.raftctl.inspect;
 import io.raftctl.cluster.NodeActivity;
 import io.raftctl.cluster.NodeFacts;
 import io.raftctl.diagnosis.NodeStateText;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftctl.status.StatusDocument;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.WireAdvice;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;

@@ -5,7 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.diagnosis.Assessment;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 

@@ -4,8 +4,8 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 
 import java.util.concurrent.Callable;
 

@@ -3,7 +3,7 @@ package io.raftctl.log;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.Inquiry;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 
 import java.time.Duration;

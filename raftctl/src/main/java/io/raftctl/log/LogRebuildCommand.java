@@ -12,7 +12,7 @@ import io.raftctl.offline.LogMaintenance;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 

@@ -7,7 +7,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.raftctl.offline.LogDecoder;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.RecordDecoder;
 import io.raftctl.output.Text;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
-import io.raftd.client.view.BrokenLink;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.BrokenLink;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;

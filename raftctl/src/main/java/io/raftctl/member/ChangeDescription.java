@@ -1,7 +1,7 @@
 package io.raftctl.member;
 
 import io.raftctl.diagnosis.ZoneReport;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 

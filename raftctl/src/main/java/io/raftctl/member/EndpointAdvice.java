@@ -2,8 +2,8 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.config.ClusterContext;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;

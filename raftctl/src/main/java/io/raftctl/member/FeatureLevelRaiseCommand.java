@@ -3,7 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.diagnosis.FeatureLevelStatus;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Status;

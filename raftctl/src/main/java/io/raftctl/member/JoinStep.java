@@ -1,8 +1,8 @@
 package io.raftctl.member;
 
 import io.raftctl.diagnosis.MemberLookup;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.PeerStatus;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.raftctl.member;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;

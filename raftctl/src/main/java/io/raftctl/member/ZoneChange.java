@@ -1,7 +1,7 @@
 package io.raftctl.member;
 
 import io.raftctl.diagnosis.ZoneReport;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.quorum.Voters;
 
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.raftctl.member.ChangeDescription;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftd.client.view.Lease;
+import io.raftctl.view.Lease;
 import io.raftd.protocol.wire.MembersChanged;
 
 import org.jspecify.annotations.Nullable;

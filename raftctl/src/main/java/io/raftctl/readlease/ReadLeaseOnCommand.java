@@ -5,7 +5,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.diagnosis.Timers;
 import io.raftctl.member.ChangeOptions;
 import io.raftctl.member.ChangeRequester;
-import io.raftd.client.view.Lease;
+import io.raftctl.view.Lease;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.text.Phrases;
 

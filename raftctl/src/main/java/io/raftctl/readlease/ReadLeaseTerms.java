@@ -3,7 +3,7 @@ package io.raftctl.readlease;
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
-import io.raftd.client.view.Lease;
+import io.raftctl.view.Lease;
 import io.raftd.text.Phrases;
 import java.math.BigDecimal;
 import java.time.Duration;

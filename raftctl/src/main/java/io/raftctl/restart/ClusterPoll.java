@@ -1,7 +1,7 @@
 package io.raftctl.restart;
 
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 
 /**
  * A view of the cluster, with the time at which the nodes were asked.

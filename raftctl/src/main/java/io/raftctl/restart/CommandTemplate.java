@@ -1,7 +1,7 @@
 package io.raftctl.restart;
 
 import io.raftctl.cli.Failure;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;

@@ -6,7 +6,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.playground.DirectoryOption;
 import io.raftctl.playground.LocalNode;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.NodeId;
 import io.raftd.units.Quantities;
 

@@ -2,7 +2,7 @@ package io.raftctl.shell;
 
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cluster.ClusterSummary;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.text.TerminalText;
 
 import org.jspecify.annotations.Nullable;

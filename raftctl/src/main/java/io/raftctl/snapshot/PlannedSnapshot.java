@@ -3,7 +3,7 @@ package io.raftctl.snapshot;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

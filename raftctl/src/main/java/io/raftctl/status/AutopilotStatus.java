@@ -2,8 +2,8 @@ package io.raftctl.status;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.text.HostPort;
 import io.raftd.text.Phrases;

@@ -15,10 +15,10 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.StepJson;
 import io.raftctl.output.TextPage;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.NodeView.Progress;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.NodeView.Progress;
+import io.raftctl.view.Quorum;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
 

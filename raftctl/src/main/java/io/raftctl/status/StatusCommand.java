@@ -10,7 +10,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -19,13 +19,13 @@ import io.raftctl.output.ProgressBar;
 import io.raftctl.output.Text;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Lease;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.NodeView.Progress;
-import io.raftd.client.view.NodeView.Transfer;
-import io.raftd.client.view.Quorum;
-import io.raftd.client.view.StateSize;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.Lease;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.NodeView.Progress;
+import io.raftctl.view.NodeView.Transfer;
+import io.raftctl.view.Quorum;
+import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
@@ -126,7 +126,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         if (page.style().wide() && view.clusterId() != null) {
             page.line("cluster " + view.clusterId() + ", commit index " + view.commitIndex());
         }
-        StateSize size = StateSize.of(view);
+        StateSize size = view.stateSize();
         FeatureLevelStatus level = FeatureLevelStatus.of(view);
         String limits = Stream.of(
                         size == null ? null : "state " + size,

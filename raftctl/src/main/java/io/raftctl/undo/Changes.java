@@ -9,7 +9,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.Inquiry;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.ReplayedChanges;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.files.ByteMeters;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;

@@ -17,7 +17,7 @@ import io.raftctl.offline.MemoryException;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.OutputFormat;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;

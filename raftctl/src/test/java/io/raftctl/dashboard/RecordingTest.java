@@ -14,7 +14,7 @@ import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
-import io.raftd.client.view.Sighting;
+import io.raftctl.view.Sighting;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;

@@ -2,7 +2,7 @@ package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.client.view.Sighting;
+import io.raftctl.view.Sighting;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import java.util.List;

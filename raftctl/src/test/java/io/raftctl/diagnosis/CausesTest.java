@@ -3,8 +3,8 @@ package io.raftctl.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.dashboard.RecordedStatus;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.Sighting;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;

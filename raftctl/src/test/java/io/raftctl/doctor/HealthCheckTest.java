@@ -9,7 +9,7 @@ import io.raftctl.diagnosis.Finding;
 import io.raftctl.diagnosis.FindingCode;
 import io.raftctl.diagnosis.Severity;
 import io.raftctl.diagnosis.Verdict;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Steps;
 import java.util.List;

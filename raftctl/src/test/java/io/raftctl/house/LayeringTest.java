@@ -109,6 +109,7 @@ class LayeringTest {
     private static final String OFFLINE = "io.raftctl.offline";
     private static final String CLUSTER = "io.raftctl.cluster";
     private static final String DIAGNOSIS = "io.raftctl.diagnosis";
+    private static final String VIEW = "io.raftctl.view";
     private static final String BENCH = "io.raftctl.bench";
     private static final String DASHBOARD = "io.raftctl.dashboard";
     private static final String DOCTOR = "io.raftctl.doctor";
@@ -138,7 +139,7 @@ class LayeringTest {
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
             Map.entry(METRICS, Set.of(PROTOCOL)),
-            Map.entry(MONITORING, Set.of(NODE, METRICS, PROTOCOL, CLIENT)),
+            Map.entry(MONITORING, Set.of(NODE, METRICS, PROTOCOL)),
             Map.entry(NODE, Set.of(RAFT, WORK, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
@@ -245,17 +246,18 @@ class LayeringTest {
             Map.entry(
                     OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
-            Map.entry(DIAGNOSIS, Set.of(CLIENT, PROTOCOL, OUTPUT, FILES, TLS)),
+            Map.entry(VIEW, Set.of(CLIENT, PROTOCOL)),
+            Map.entry(DIAGNOSIS, Set.of(VIEW, CLIENT, PROTOCOL, OUTPUT, FILES, TLS)),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
                     DASHBOARD_UI,
                     Set.of(
-                            PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, DIAGNOSIS, CLI,
-                            KV_VERBS, CLIENTS)));
+                            PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, DIAGNOSIS, VIEW,
+                            CLI, KV_VERBS, CLIENTS)));
 
     /** The layers that every verb package may use. */
-    private static final Set<String> FOR_ALL_VERBS =
-            Set.of(TLS, CLI, OUTPUT, CLUSTER, DIAGNOSIS, PROCESS, CLIENT, PROTOCOL, FILES, UNITS);
+    private static final Set<String> FOR_ALL_VERBS = Set.of(
+            TLS, CLI, OUTPUT, CLUSTER, DIAGNOSIS, VIEW, PROCESS, CLIENT, PROTOCOL, FILES, UNITS);
 
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
@@ -298,6 +300,7 @@ class LayeringTest {
                                     SHARES,
                                     DASHBOARD_UI,
                                     DIAGNOSIS,
+                                    VIEW,
                                     OFFLINE,
                                     READ,
                                     ETCD,

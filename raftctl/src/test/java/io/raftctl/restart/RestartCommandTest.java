@@ -7,7 +7,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.GoldenTranscript;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;

@@ -3,9 +3,9 @@ package io.raftctl.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.config.ClusterContext;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
+import io.raftctl.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,15 +1,13 @@
 package io.raftd.monitoring;
 
-import io.raftd.client.view.AutopilotTask;
-import io.raftd.client.view.Availability;
-import io.raftd.client.view.BackupAge;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.DiskHeadroom;
-import io.raftd.client.view.Sighting;
-import io.raftd.client.view.StateSize;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
+import io.raftd.names.TaskState;
 import io.raftd.node.NodeCondition;
+import io.raftd.protocol.status.BackupAge;
+import io.raftd.protocol.status.DiskHeadroom;
+import io.raftd.protocol.status.Lag;
+import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
 
@@ -27,11 +25,11 @@ final class AlarmGauges {
     /** Returns every code that a node can detect by itself, and whether it applies. */
     static Map<String, Boolean> of(Status status, NodeCondition condition) {
         Map<String, Boolean> codes = new LinkedHashMap<>();
-        Availability availability = ClusterView.ofNode(
-                        Sighting.answered(status.getAddress(), status, 0), ClusterView.LAG_BY_TIME)
-                .availability();
-        codes.put("NOT_FORMED", availability == Availability.NOT_FORMED);
-        codes.put("NO_LEADER", availability == Availability.NO_LEADER);
+        boolean damaged = MemberState.DAMAGED.is(status.getState());
+        boolean formed = damaged || !status.getCluster().isEmpty();
+        boolean led = formed && !damaged && !status.getLeader().isEmpty();
+        codes.put("NOT_FORMED", !formed);
+        codes.put("NO_LEADER", formed && !led);
         codes.put("WRITES_REFUSED", condition.writesRefused());
         codes.put("WRITES_STALLED", !condition.writesRefused() && condition.writesStalled());
         codes.put(
@@ -39,15 +37,15 @@ final class AlarmGauges {
                 status.getPeersList().stream().anyMatch(peer -> !peer.getRecentlyActive()));
         codes.put("STALLED", status.getPeersList().stream().anyMatch(AlarmGauges::isStalled));
         boolean behind = status.getOverdueEntries() > 0
-                || status.getCommitIndex() - status.getAppliedIndex() > ClusterView.DEFAULT_MAX_LAG;
+                || status.getCommitIndex() - status.getAppliedIndex() > Lag.MAX_ENTRIES;
         codes.put(
                 "LAGGING",
-                availability == Availability.AVAILABLE && behind
+                led && behind
                         || status.getPeersList().stream()
                                 .anyMatch(peer -> isLaggingVoter(peer, status)));
         codes.put("NO_CONNECTION", status.getBrokenLinksCount() > 0);
         codes.put("REBUILDING", MemberState.REBUILDING.is(status.getState()));
-        codes.put("DAMAGED", MemberState.DAMAGED.is(status.getState()));
+        codes.put("DAMAGED", damaged);
         codes.put("BUSY", status.getBusyMs() > 0);
         codes.put("LOW_DISK", DiskHeadroom.of(status).isLow());
 
@@ -61,7 +59,10 @@ final class AlarmGauges {
                         || member.getMemoryWarningsCount() > 0);
         codes.put("BACKUP_OVERDUE", BackupAge.warning(List.of(member)) != null);
         codes.put("HISTORY_SHORT", member.getCoordination().getHistoryShort());
-        codes.put("KEEPS_FAILING", !AutopilotTask.heldBack(member).isEmpty());
+        codes.put(
+                "KEEPS_FAILING",
+                member.getAutopilotTasksList().stream()
+                        .anyMatch(task -> TaskState.of(task.getState()) == TaskState.HELD_BACK));
         for (AlarmCode alarm : AlarmCode.values()) {
             codes.merge(
                     alarm.findingCode(),

@@ -1,10 +1,10 @@
 package io.raftd.monitoring;
 
-import io.raftd.client.view.DiskHeadroom;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;

@@ -9,7 +9,7 @@ import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -3,8 +3,8 @@ package io.raftctl.dashboard.popup;
 import io.raftctl.cluster.TransferWatch;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

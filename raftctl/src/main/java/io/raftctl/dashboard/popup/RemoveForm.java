@@ -2,8 +2,8 @@ package io.raftctl.dashboard.popup;
 
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.quorum.Voters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

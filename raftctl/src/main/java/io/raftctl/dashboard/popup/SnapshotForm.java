@@ -2,7 +2,7 @@ package io.raftctl.dashboard.popup;
 
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.events.timeline.LeaderChange;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

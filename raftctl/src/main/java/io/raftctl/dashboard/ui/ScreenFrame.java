@@ -5,7 +5,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.Pane;
-import io.raftd.client.view.ClusterView;
+import io.raftctl.view.ClusterView;
 
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeLog;
 import io.raftctl.log.LogTail;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 
 import java.util.HashMap;

@@ -11,9 +11,9 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.output.ShortText;
-import io.raftd.client.view.NodeView.Membership;
-import io.raftd.client.view.NodeView.Progress;
-import io.raftd.client.view.Quorum;
+import io.raftctl.view.NodeView.Membership;
+import io.raftctl.view.NodeView.Progress;
+import io.raftctl.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 

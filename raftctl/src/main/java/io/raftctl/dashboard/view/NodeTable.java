@@ -11,8 +11,8 @@ import io.raftctl.dashboard.canvas.TimeAxis;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.diagnosis.Split;
 import io.raftctl.output.ShortText;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.StateSize;
+import io.raftctl.view.ClusterView;
+import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 
@@ -128,7 +128,7 @@ final class NodeTable {
                 .map(status -> status.getCoordination().getKeys())
                 .ifPresent(keys ->
                         parts.add(ShortText.grouped(keys) + (keys == 1 ? " key" : " keys")));
-        StateSize size = StateSize.of(cluster);
+        StateSize size = cluster.stateSize();
         if (size != null) {
             parts.add("state " + Phrases.sizeOf(size.bytes(), size.limit()));
         }

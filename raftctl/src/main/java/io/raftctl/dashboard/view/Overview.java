@@ -11,8 +11,8 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.diagnosis.JoinerView;
 import io.raftctl.diagnosis.ZoneReport;
 import io.raftctl.events.timeline.HealedSplit;
-import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
+import io.raftctl.view.ClusterView;
+import io.raftctl.view.NodeView;
 import io.raftd.protocol.wire.Status;
 
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.EntryValues;
 import io.raftctl.log.LogTail;
-import io.raftd.client.view.Sighting;
+import io.raftctl.view.Sighting;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;

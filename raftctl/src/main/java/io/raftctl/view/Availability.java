@@ -1,4 +1,4 @@
-package io.raftd.client.view;
+package io.raftctl.view;
 
 import io.raftd.quorum.Voters;
 

@@ -1,7 +1,9 @@
-package io.raftd.client.view;
+package io.raftctl.view;
 
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.status.Lag;
+import io.raftd.protocol.status.StateSize;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.quorum.Fitness;
@@ -54,7 +56,7 @@ public record ClusterView(
      */
     public static final long LAG_BY_TIME = -1;
 
-    public static final long DEFAULT_MAX_LAG = 10_000;
+    public static final long DEFAULT_MAX_LAG = Lag.MAX_ENTRIES;
 
     /** A permanently removed replica, identified by its node id and disk id. */
     public record Removed(String id, String diskId) {}
@@ -104,6 +106,14 @@ public record ClusterView(
     /** Builds a view from the status of a single node. */
     public static ClusterView ofNode(Sighting sighting, long maxLag) {
         return ClusterViewBuilder.alone(sighting, maxLag);
+    }
+
+    /** Returns the size of the cluster's state, or null if no member reports a limit. */
+    public @Nullable StateSize stateSize() {
+        return StateSize.of(members().stream()
+                .map(NodeView::status)
+                .flatMap(Stream::ofNullable)
+                .toList());
     }
 
     public Availability availability() {

@@ -1,9 +1,8 @@
-package io.raftd.client.view;
+package io.raftd.protocol.status;
 
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StateSize(long bytes, long limit) {
     private static final int WARNING_PERCENT = 80;
-
-    /** Returns the cluster's state size, or null if no member reports a limit. */
-    public static @Nullable StateSize of(ClusterView cluster) {
-        return of(cluster.members().stream()
-                .map(NodeView::status)
-                .flatMap(Stream::ofNullable)
-                .toList());
-    }
 
     /**
      * Returns the largest size and the smallest limit that these nodes report. Returns null if no

@@ -1,4 +1,4 @@
-package io.raftd.client.view;
+package io.raftd.protocol.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

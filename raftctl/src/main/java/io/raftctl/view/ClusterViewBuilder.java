@@ -1,10 +1,10 @@
-package io.raftd.client.view;
+package io.raftctl.view;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.view.NodeView.Membership;
+import io.raftctl.view.NodeView.Progress;
+import io.raftctl.view.NodeView.Transfer;
 import io.raftd.client.Contact;
-import io.raftd.client.view.NodeView.Membership;
-import io.raftd.client.view.NodeView.Progress;
-import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.WireAdvice;

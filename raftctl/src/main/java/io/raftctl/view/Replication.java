@@ -1,7 +1,8 @@
-package io.raftd.client.view;
+package io.raftctl.view;
 
 import com.google.protobuf.ByteString;
 import io.raftd.names.AlarmCode;
+import io.raftd.protocol.status.DiskHeadroom;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
 import io.raftd.quorum.Fitness;

@@ -1,4 +1,4 @@
-package io.raftd.client.view;
+package io.raftd.protocol.status;
 
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;

@@ -1,4 +1,4 @@
-package io.raftd.client.view;
+package io.raftctl.view;
 
 /**
  * The settings of the read lease, which lets a leader answer reads without asking a quorum.
