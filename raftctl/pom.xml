@@ -16,7 +16,7 @@
     <!-- This module has many short tests that spend most of their time waiting. -->
     <module.forks>3</module.forks>
     <module.compilers>-XX:TieredStopAtLevel=1</module.compilers>
-    <!-- With -DskipTraining, the build creates no start-up archives. -->
+    <!-- With -DskipTraining, the build creates no start-up archives, and with -DskipTraining=raftd only raftctl's. -->
     <skipTraining>false</skipTraining>
     <withClient>false</withClient>
   </properties>

@@ -371,27 +371,30 @@ archives_fit() {
     stamped "$1/java" "$java_home/bin/java" && stamped "$1/jars" "$run/lib/raftd.jars"
 }
 
+# Succeeds if directory $1 has an archive of program $2 that fits.
+has_archive() { [ -e "$1/$2.aot" ] && archives_fit "$1"; }
+
 # An archive holds code, so root must not use the home of the user who ran sudo. That user could
 # make the cache a link to a directory that root owns, such as /tmp.
 user_cache=${XDG_CACHE_HOME:-${HOME-}/.cache}/raftd
 # shellcheck disable=SC3067
 [ -n "${XDG_CACHE_HOME-}" ] || [ -O "${HOME-}" ] || user_cache=
 
-# Sets $archives to the directory with the archives for the selected Java: the build's own, the
-# system's or the user's. Fails if there is none. A build without a digest uses only its own.
+# Sets $archives to the directory with the program's archive for the selected Java: the build's own,
+# the system's or the user's. Fails if there is none. A build without a digest uses only its own.
 # shellcheck disable=SC3067
 find_archives() {
     archives=$run
-    if archives_fit "$run" || ! [ -r "$run/digest" ]; then
+    if has_archive "$run" "$program" || ! [ -r "$run/digest" ]; then
         return 0
     fi
     read -r digest <"$run/digest"
     for archives in /var/cache/raftd/"$digest"-*; do
-        archives_fit "$archives" && return
+        has_archive "$archives" "$program" && return
     done
     [ -O "$user_cache" ] || return
     for archives in "$user_cache/$digest"-*; do
-        [ -O "$archives" ] && archives_fit "$archives" && return
+        [ -O "$archives" ] && has_archive "$archives" "$program" && return
     done
     return 1
 }
@@ -406,9 +409,11 @@ find_archive() {
     [ ! -e "$archives/$program.aot" ] || archive=-XX:AOTCache=$archives/$program.aot
 }
 
+# Somebody waits for this build, so it leaves out the client's jar and the daemon's archive.
 run_maven() {
     say "nothing is built yet: building now; the log is $target/build.log"
-    (cd "$root" && JAVA_HOME=$java_home $build_command </dev/null 2>&1) |
+    (cd "$root" &&
+        JAVA_HOME=$java_home $build_command -pl raftctl -am -DskipTraining=raftd </dev/null 2>&1) |
         tee "$target/build.log" |
         while read -r level verb name version step rest; do
             case "$level $verb $step" in

@@ -18,7 +18,10 @@ aot_flags="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCac
 
 sha256() { if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi; }
 
-daemons='' with_nodes=1
+# The caller may clear these, to run no nodes, or to do without the archive of raftd.
+with_nodes=1 with_raftd_archive=1
+
+daemons=
 stop_nodes() {
     for pid in $daemons; do
         kill "$pid" 2>/dev/null || :
@@ -38,8 +41,11 @@ await_ready() {
     done
 }
 
-# recording PROGRAM: prints the JVM flag that records what PROGRAM loads, for its archive.
-recording() { echo "-XX:AOTCacheOutput=$work/$1.aot"; }
+# Succeeds if the archive of program $1 is yet to be created.
+lacks() { [ ! -e "$archives/$1.aot" ] && { [ "$1" = raftctl ] || [ -n "$with_raftd_archive" ]; }; }
+
+# recording PROGRAM: prints the JVM flag that records what PROGRAM loads, if it lacks its archive.
+recording() { ! lacks "$1" || echo "-XX:AOTCacheOutput=$work/$1.aot"; }
 
 # run_raftd FLAG ARGUMENT...: replaces this shell with raftd, and gives the JVM one more flag.
 # shellcheck disable=SC2086 # word splitting is intended
@@ -68,13 +74,14 @@ start_nodes() {
     third=127.0.0.1:$((port + 2))
     members=r0=$first,r1=127.0.0.1:$((port + 1))
     run_raftctl '' tls init "$work/pki" "$members,r2=$third" --days 1 || return
+    short_run=-XX:TieredStopAtLevel=1
     flag=$(recording raftd)
     for i in 0 1 2; do
         seeds=--bootstrap=$members
         [ "$i" != 2 ] || seeds=--join=$first
-        run_raftd "$flag" --id "r$i" --listen "127.0.0.1:$((port + i))" --data "$work/r$i" \
-            --tls "$work/pki/r$i" --accept-plain "$seeds" --ready-file "$work/ready$i" &
-        daemons="$daemons $!" flag=-XX:TieredStopAtLevel=1
+        run_raftd "${flag:-$short_run}" --id "r$i" --listen "127.0.0.1:$((port + i))" "$seeds" \
+            --data "$work/r$i" --tls "$work/pki/r$i" --accept-plain --ready-file "$work/ready$i" &
+        daemons="$daemons $!" flag=
     done
     i=0
     for pid in $daemons; do
@@ -108,7 +115,7 @@ train() {
         training_verbs >"$work/verbs"
         load_verbs >"$work/load"
         run_raftctl "$(recording raftctl)" --endpoints "$first" shell -f "$work/verbs" || :
-        run_raftctl '' --endpoints "$first" shell -f "$work/load" || :
+        ! lacks raftd || run_raftctl '' --endpoints "$first" shell -f "$work/load" || :
     else
         stop_nodes
         run_raftctl "$(recording raftctl)" --help || :
@@ -120,16 +127,18 @@ train() {
 # stamp NAME FILE: records that the archives were created with FILE.
 stamp() { touch -r "$2" "$archives/$1.time" && ln -sf "$2" "$archives/$1"; }
 
-# create_archives DIR [loaded]: creates the archives in DIR, unless those there fit. Fails if it
-# could not create both.
+# create_archives DIR [loaded]: creates the archives that DIR lacks, or that do not fit. Fails if it
+# could not create all.
 create_archives() {
     archives=$1 loaded=${2-}
     export XDG_CONFIG_HOME="$work" XDG_STATE_HOME="$work"
     mkdir -p "$archives" "$work"
-    ! archives_fit "$archives" || return 0
-    rm -f "$archives/java" "$archives"/*.aot
+    archives_fit "$archives" || rm -f "$archives/java" "$archives"/*.aot
+    lacks raftctl || lacks raftd || return 0
     train
-    mv "$work/raftd.aot" "$work/raftctl.aot" "$archives" 2>>"$work/log" || return
+    for name in raftctl raftd; do
+        ! lacks $name || mv "$work/$name.aot" "$archives" 2>>"$work/log" || return
+    done
     stamp jars "$run/lib/raftd.jars"
     stamp java "$(readlink -f "$java_home/bin/java")"
 }

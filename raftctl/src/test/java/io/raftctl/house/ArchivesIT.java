@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests when the launcher scripts create start-up archives (the JVM's ahead-of-time caches), and
  * which archives the scripts use. The tests run a fake {@code java}.
  */
+@Tag("launchers")
 class ArchivesIT {
     private static final String CTL = "raftctl/bin/raftctl";
     private static final String DAEMON = "raftd/bin/raftd";
@@ -46,13 +48,40 @@ class ArchivesIT {
                 .having("cat", "cp", "cut", "mv", "tr")
                 .having("id", "sha256sum", "tail", "touch");
         checkout.java("jvm/builder", "25.0.1", JAVA);
-        String jar = Files.createFile(machine.resolve("a.jar")).toString();
+        Files.createFile(machine.resolve("a.jar"));
+        publish("false");
+    }
+
+    private void publish(String skipTraining) {
+        String jar = machine.resolve("a.jar").toString();
+        checkout.with("SKIP_TRAINING", skipTraining);
         assertThat(checkout.run("raftctl/src/build/publish", jar, jar).exit()).isZero();
     }
 
     @Test
     void javaThatBuiltUsesTheBuildsArchives() throws Exception {
         assertThat(checkout.run(CTL).out()).startsWith(FLAG + checkout.root);
+    }
+
+    @Test
+    void fullBuildAddsTheArchiveThatTheLaunchersBuildLeftOut() throws Exception {
+        publishWithoutTheDaemonsArchive();
+        publish("false");
+        assertThat(checkout.run(DAEMON).out()).startsWith(FLAG + checkout.root);
+    }
+
+    @Test
+    void usersCacheHasTheArchiveThatTheLaunchersBuildLeftOut() throws Exception {
+        publishWithoutTheDaemonsArchive();
+        assertThat(checkout.run("common/bin/cache", cache.toString()).exit()).isZero();
+        assertThat(checkout.run(DAEMON).out()).startsWith(FLAG + cache);
+    }
+
+    private void publishWithoutTheDaemonsArchive() throws Exception {
+        Files.writeString(machine.resolve("a.jar"), "another build");
+        publish("raftd");
+        assertThat(checkout.run(CTL).out()).startsWith(FLAG + checkout.root);
+        assertThat(checkout.run(DAEMON).out()).isNotEmpty().doesNotContain(FLAG);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +27,7 @@ import picocli.CommandLine.ScopeType;
  * Tests the launcher scripts of raftd and raftctl with a fake Java and a fake Maven. The tests
  * cover how a launcher chooses a JVM, sets up the environment, and builds the project on first use.
  */
+@Tag("launchers")
 class LauncherIT {
     private static final String CTL = "raftctl/bin/raftctl";
     private static final String DAEMON = "raftd/bin/raftd";
@@ -349,7 +351,8 @@ class LauncherIT {
             assertThat(outcome.exit()).isZero();
             assertThat(outcome.out()).endsWith(".Main\nx\n");
         }
-        assertThat(machine.resolve("maven-runs")).hasContent("-B -DskipChecks package");
+        assertThat(machine.resolve("maven-runs"))
+                .hasContent("-B -DskipChecks package -pl raftctl -am -DskipTraining=raftd");
     }
 
     private static long waiting(List<Running> all) throws IOException {
