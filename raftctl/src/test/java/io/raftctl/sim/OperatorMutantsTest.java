@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,10 +24,9 @@ class OperatorMutantsTest {
     private Path directory;
 
     @Tag("slow")
-    @ParameterizedTest
-    @MethodSource("io.raftd.mutants.Mutant#all")
-    void appliesAndCompiles(Mutant mutant) {
-        mutant.compileTo(directory);
+    @Test
+    void everyMutantAppliesAndCompiles() {
+        assertThat(Mutant.compileAll(directory)).isEmpty();
         assertThat(directory).isNotEmptyDirectory();
     }
 

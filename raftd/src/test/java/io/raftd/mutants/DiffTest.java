@@ -3,6 +3,7 @@ package io.raftd.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@link Diff}, and checks that every mutant still applies to the current code. A mutant is a
@@ -45,6 +47,13 @@ class DiffTest {
         assertThat(mutants).hasSizeGreaterThan(240).allSatisfy(mutant -> {
             assertThat(mutant.name()).matches("S[0-9][0-9]-[a-z0-9-]+");
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void everyMutantCompiles(@TempDir Path classes) {
+        assertThat(Mutant.compileAll(classes)).isEmpty();
+        assertThat(classes).isNotEmptyDirectory();
     }
 
     /** Applies the diff to the files A and B, in which a space stands for the end of a line. */

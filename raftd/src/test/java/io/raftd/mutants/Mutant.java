@@ -2,7 +2,6 @@ package io.raftd.mutants;
 
 import io.raftd.testing.Ended;
 import io.raftd.testing.Subprocess;
-
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -11,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,13 +21,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A deliberate bug that the tests must detect. It is stored as a diff against the production code.
@@ -157,29 +158,59 @@ public record Mutant(String name, String fault, List<String> killers, List<Diff>
 
     /** Compiles the mutated sources against the current class path. */
     public void compileTo(Path classes) {
-        synchronized (FILES) {
-            compile(classes);
+        String errors = compile(changedSources(), classes);
+        if (errors != null) {
+            throw new IllegalArgumentException("does not compile: " + errors);
         }
     }
 
-    private void compile(Path classes) {
+    /**
+     * Compiles all mutants, and returns the errors of each that fails. Starting the compiler costs
+     * more than a file does, so mutants that change different files share a compilation.
+     */
+    public static List<String> compileAll(Path classes) {
+        List<String> problems = new ArrayList<>();
+        Map<Mutant, Map<String, String>> waiting = new LinkedHashMap<>();
+        all().forEach(mutant -> waiting.put(mutant, mutant.changedSources()));
+        while (!waiting.isEmpty()) {
+            List<Mutant> batch = new ArrayList<>();
+            Map<String, String> sources = new TreeMap<>();
+            waiting.forEach((mutant, own) -> {
+                if (Collections.disjoint(sources.keySet(), own.keySet())) {
+                    batch.add(mutant);
+                    sources.putAll(own);
+                }
+            });
+            batch.forEach(waiting::remove);
+            if (compile(sources, classes) != null) {
+                for (Mutant mutant : batch) {
+                    String errors = compile(mutant.changedSources(), classes);
+                    if (errors != null) {
+                        problems.add(mutant + ": " + errors);
+                    }
+                }
+            }
+        }
+        return problems;
+    }
+
+    /** Compiles texts, which are by the names of their files. Returns the errors, or null. */
+    private static synchronized @Nullable String compile(Map<String, String> texts, Path classes) {
+        List<JavaFileObject> sources = new ArrayList<>();
+        texts.forEach((file, text) -> sources.add(new Source(TOP.resolve(file).toUri(), text)));
         try {
-            List<JavaFileObject> sources = new ArrayList<>();
-            changedSources()
-                    .forEach((file, text) ->
-                            sources.add(new Source(TOP.resolve(file).toUri(), text)));
             FILES.setLocation(
                     StandardLocation.CLASS_OUTPUT,
                     List.of(Files.createDirectories(classes).toFile()));
-            StringWriter diagnostics = new StringWriter();
-            List<String> options = List.of("-nowarn", "-proc:none");
-            if (!COMPILER.getTask(diagnostics, FILES, null, options, null, sources)
-                    .call()) {
-                throw new IllegalArgumentException("does not compile: " + diagnostics);
-            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        StringWriter diagnostics = new StringWriter();
+        List<String> options = List.of("-nowarn", "-proc:none");
+        return COMPILER.getTask(diagnostics, FILES, null, options, null, sources)
+                        .call()
+                ? null
+                : diagnostics.toString();
     }
 
     @Override
