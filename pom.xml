@@ -64,6 +64,9 @@
     <process.jvm.compilers>${test.jvm.compilers}</process.jvm.compilers>
     <!-- A module's choice for the suite "slow" and for -Dtest. The long proofs get all compilers. -->
     <module.compilers/>
+    <!-- A daemon of a test runs for only seconds. These flags save a quarter of its CPU time: it has no optimizing
+         compiler, compiles nothing in advance, and does not relocate its start-up cache. -->
+    <test.daemon.flags>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0</test.daemon.flags>
     <!-- A test that hangs fails with a stack trace. -->
     <test.timeout>5m</test.timeout>
     <!-- Whether the tests with the tag "sampled" try only some of their cases. -->
@@ -71,13 +74,12 @@
     <!-- With -DskipChecks, the build makes only the programs. -->
     <skipChecks>false</skipChecks>
     <maven.test.skip>${skipChecks}</maven.test.skip>
-    <skipUnitTests>${maven.test.skip}</skipUnitTests>
     <!-- Where the suite "upgrade" keeps the build of the last release. -->
     <released>${maven.multiModuleProjectDirectory}/target/released</released>
     <!-- The tags of the proofs that are suites of their own. -->
     <long.proofs>etcd|gate|load|monitoring|mutants|packages|sizes|soak|upgrade</long.proofs>
     <!-- mvn test runs the unit tests (*Test) without the tag "slow". mvn verify adds the tests with real processes
-         (*IT) that have the tag "smoke". The suite "slow" runs the others. -->
+         (*IT) that have the tag "smoke". The suite "slow" runs all that mvn test leaves out. -->
     <unit.tags>!(slow | ${long.proofs})</unit.tags>
     <process.tags>smoke &amp; !(${long.proofs})</process.tags>
     <!-- The profile "coverage" puts its agent here. -->
@@ -332,7 +334,6 @@
           <configuration>
             <forkCount>${test.forks}</forkCount>
             <groups>${unit.tags}</groups>
-            <skip>${skipUnitTests}</skip>
             <systemPropertyVariables>
               <test.sampled>${test.sampled}</test.sampled>
             </systemPropertyVariables>
@@ -352,14 +353,16 @@
             <!-- The manual's examples take longest, and so must not come last. -->
             <runOrder>alphabetical</runOrder>
             <groups>${process.tags}</groups>
+            <systemPropertyVariables>
+              <test.daemon.flags>${test.daemon.flags}</test.daemon.flags>
+            </systemPropertyVariables>
             <argLine>@{argLine} ${test.jvm.flags} ${process.jvm.compilers}</argLine>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <properties>
               <configurationParameters>junit.jupiter.execution.timeout.default=${test.timeout}</configurationParameters>
             </properties>
             <environmentVariables>
-              <!-- Test daemons run for only seconds, so the C2 compiler would cost more than it saves. -->
-              <RAFTD_JAVA_OPTS>-XX:TieredStopAtLevel=1 -Xmx512m</RAFTD_JAVA_OPTS>
+              <RAFTD_JAVA_OPTS>${test.daemon.flags} -Xmx512m</RAFTD_JAVA_OPTS>
               <!-- Tests must not find the user's contexts or an installed node. -->
               <RAFTCTL_CONFIG>/dev/null</RAFTCTL_CONFIG>
               <RAFTCTL_CONTEXT>none</RAFTCTL_CONTEXT>
@@ -591,7 +594,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The suite "slow" is all that mvn verify leaves out, except the long proofs. -->
+      <!-- The suite "slow" is all that mvn test leaves out, except the long proofs. -->
       <id>slow-suite</id>
       <activation>
         <property>
@@ -601,7 +604,7 @@
       </activation>
       <properties>
         <unit.tags>(slow | sampled) &amp; !(${long.proofs})</unit.tags>
-        <process.tags>!(smoke | ${long.proofs})</process.tags>
+        <process.tags>!(${long.proofs})</process.tags>
         <test.jvm.compilers>${module.compilers}</test.jvm.compilers>
         <process.jvm.compilers>-XX:TieredStopAtLevel=1</process.jvm.compilers>
         <test.forks>${module.forks}</test.forks>

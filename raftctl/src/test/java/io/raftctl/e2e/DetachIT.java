@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code raftd --detach} and {@code --log-file} through the launcher. */
+@Tag("launchers")
 class DetachIT extends ScriptedNode {
     private void assertFailsDetached(String command, int exit, String message) {
         assertFails(command + " --detach", exit, message);

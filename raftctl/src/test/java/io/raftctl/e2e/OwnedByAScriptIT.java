@@ -11,11 +11,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests what a configuration tool needs of raftd: restarts, JSON, and addresses in any spelling.
  */
+@Tag("launchers")
 class OwnedByAScriptIT extends ScriptedNode {
     private String start;
     private String restart;

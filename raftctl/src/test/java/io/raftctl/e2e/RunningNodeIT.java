@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that {@code raftd status}, {@code stop} and {@code reload} reach the node that is meant and
  * no other, whatever has happened to its configuration file, and that their answers are true.
  */
+@Tag("launchers")
 class RunningNodeIT extends ScriptedNode {
     private static final String STATUS = "raftd status --config a.toml";
     private static final String RELOAD = "raftd reload --config a.toml";

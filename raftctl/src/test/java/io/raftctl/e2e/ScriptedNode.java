@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.process.Host;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.LiveNode;
 import io.raftd.testing.Ended;
 import io.raftd.testing.FreePorts;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The base of tests whose shell scripts run a node through its launcher. */
 abstract class ScriptedNode {
     private static final String JAVA_OPTS =
-            "-Xmx256m -XX:TieredStopAtLevel=1 -XX:-CreateCoredumpOnCrash";
+            DaemonProcess.SHORT_RUN_FLAGS + " -Xmx256m -XX:-CreateCoredumpOnCrash";
 
     final Map<String, String> environment = new HashMap<>();
     final String address = "127.0.0.1:" + FreePorts.one();

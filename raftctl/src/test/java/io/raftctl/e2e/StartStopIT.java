@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the verbs of raftd that init scripts call, and the files that scripts give a node. */
+@Tag("launchers")
 class StartStopIT extends ScriptedNode {
     private static final String STOP = "raftd stop --data n1";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.raftd.client.ClientOptions;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.LiveCluster;
 import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
@@ -49,7 +50,7 @@ final class SupervisedCluster extends LiveCluster implements ProcessCluster {
     /** Returns a node that has not been started, with the certificate of {@code holder}. */
     LiveNode prepare(String id, String holder) {
         LiveNode node = add(id, "--bootstrap", bootstrap, "--tls", pki(holder).toString());
-        node.setVariable("RAFTD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
+        node.setVariable("RAFTD_JAVA_OPTS", DaemonProcess.SHORT_RUN_FLAGS + " -Xmx256m");
         return node;
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the launcher scripts pass only flags that the Java version supports, and that the
  * operator's flags take precedence.
  */
+@Tag("launchers")
 class JavaFlagsIT {
     private static final String CTL = "raftctl/bin/raftctl";
     private static final String DAEMON = "raftd/bin/raftd";

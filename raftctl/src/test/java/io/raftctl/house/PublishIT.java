@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the script {@code publish}, the last step of a build. The script copies the jars of raftd
  * and raftctl to a new directory and points the link {@code target/stage} at that directory.
  */
+@Tag("launchers")
 class PublishIT {
     @TempDir
     private Path machine;
